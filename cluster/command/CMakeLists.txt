@@ -1,6 +1,6 @@
 rehome_library(command
     SOURCES
-        aftermath.c
+        fault_progress.c
         call_log.c
         call_records.c
         command_bench.c
@@ -31,7 +31,7 @@ rehome_library(command
         command_watch.c
         condition.c
         course_file.c
-        degrading.c
+        degrade_common.c
         explain.c
         own_programs.c
         pg_switch.c
@@ -41,7 +41,7 @@ rehome_library(command
         run_replay.c
         status_json.c
         topology_import.c
-        verdicts.c
+        verdict_output.c
     USES bench random classroom impact query softphone sweep ged188)
 
 rehome_program(rehome SOURCES main.c USES command)

@@ -25,7 +25,7 @@ static json_t *time_json(const struct view *s, int64_t at_us)
 
 static json_t *leg_json(const struct view *s, const struct history_leg *leg)
 {
-    const struct device_info device = look_device(&s->cluster.topology, leg->device, "");
+    const struct device_info device = cluster_view_device(&s->cluster.topology, leg->device, "");
     json_t *row = json_pack("{s:o, s:o, s:o, s:s, s:o, s:o, s:o, s:o}", "call",
                             call_json(leg->call), "device", json_text_of(device.name), "number",
                             json_text_of(leg->number), "direction", leg->incoming ? "in" : "out",

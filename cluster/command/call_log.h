@@ -2,7 +2,7 @@
 #ifndef CLUSTER_COMMAND_CALL_LOG_H
 #define CLUSTER_COMMAND_CALL_LOG_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 /* Print, as CSV, each leg that had begun by the moment of the view. One that was still up then has
  * no end. */

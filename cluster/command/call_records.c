@@ -186,7 +186,7 @@ static void keep_rows(json_t *rows, struct story *story)
 
 struct story *call_records_story(const struct view *s, struct call_id call, json_t *rows)
 {
-    struct story *story = look_story(s, call);
+    struct story *story = cluster_view_story(s, call);
     if (call_id_some(call)) {
         keep_rows(rows, story);
     }

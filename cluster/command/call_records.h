@@ -3,7 +3,7 @@
 #ifndef CLUSTER_COMMAND_CALL_RECORDS_H
 #define CLUSTER_COMMAND_CALL_RECORDS_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 #include "cluster/terminal/outcome.h"
 
 #include <jansson.h>

@@ -2,13 +2,13 @@
 #ifndef CLUSTER_COMMAND_COMMAND_H
 #define CLUSTER_COMMAND_COMMAND_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 /* X(word, what it needs, in one line). The order is that of `rehome --help`.
  *
- * main reads the options by command_WORD_spec, opens what is needed (LOOK_…; with --run the run
- * instead), and calls command_WORD, which returns the exit code. main closes the view however the
- * command ends. */
+ * main reads the options by command_WORD_spec, opens what is needed (CLUSTER_VIEW_…; with --run the
+ * run instead), and calls command_WORD, which returns the exit code. main closes the view however
+ * the command ends. */
 #define COMMANDS_RUN(X)                                           \
     X(up, NOTHING, "start a cluster; returns when it is healthy") \
     X(down, NOTHING, "stop it; --destroy also removes its state") \

@@ -9,7 +9,7 @@
 #include "cluster/chaos/verdict/junit.h"
 #include "cluster/command/command.h"
 #include "cluster/command/own_programs.h"
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/fault/network.h"
 #include "cluster/lab/host/build_id.h"
@@ -61,7 +61,7 @@ static void check_words(const struct options *o)
     own_programs_prepare(&run.companions, words.backend);
     (void)options_choice("backend", words.backend, BACKENDS);
     (void)options_choice("profile", run.profile, COMMAND_PROFILES);
-    run.at_most = verdicts_bounds(words.at_most);
+    run.at_most = verdict_output_bounds(words.at_most);
     run.cluster = o->cluster;
     run.quiet = o->quiet;
     draw.lose_quorum = words.lose_quorum || words.hard;
@@ -109,8 +109,8 @@ const struct options_spec command_chaos_spec = {
              {"report", 0, "DIR", "put report and scenario there, too; keep a campaign there", NULL,
               &words.report},
              {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
-             {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &words.junit},
-             {"at-most", 0, "FIELD=MS,...", VERDICTS_AT_MOST, NULL, &words.at_most},
+             {"junit", 0, "FILE", VERDICT_OUTPUT_JUNIT, NULL, &words.junit},
+             {"at-most", 0, "FIELD=MS,...", VERDICT_OUTPUT_AT_MOST, NULL, &words.at_most},
              {"with", 0, "COMMAND...", OWN_PROGRAMS_WITH, NULL, run.companions.with},
              {"judge", 0, "COMMAND...", OWN_PROGRAMS_JUDGE, NULL, run.companions.judge}},
     .check = check_words};
@@ -232,7 +232,7 @@ static void choose_kinds(void)
 {
     uint32_t named = 0;
     if (words.faults != NULL) {
-        named = verdicts_kinds(words.faults, "rehome chaos --faults");
+        named = verdict_output_kinds(words.faults, "rehome chaos --faults");
     }
 
     char left_out[FAULT_COUNT * NAME_LEN] = "";
@@ -381,7 +381,7 @@ static bool breaks_a_promise(const json_t *verdict)
         const json_t *c = json_array_get(checks, i);
         const char *id = json_string_value(json_object_get(c, "id"));
         if (judge_outcome(c) == OUTCOME_NO && strcmp(id, CHECK_AT_MOST) != 0 &&
-            strncmp(id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) != 0) {
+            strncmp(id, RUN_PROGRAMS_CHECK, strlen(RUN_PROGRAMS_CHECK)) != 0) {
             return true;
         }
     }
@@ -423,7 +423,7 @@ static int play_one(const struct options *o, const char *command)
     snprintf(played, sizeof played, "%s/" SCENARIO_PLAYED,
              json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
     const bool broken = breaks_a_promise(verdict);
-    code = verdicts_print(o, form, verdict, words.junit, code);
+    code = verdict_output_print(o, form, verdict, words.junit, code);
 
     snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
     if (broken && !o->quiet && advice_add(next, sizeof next, played)) {
@@ -472,7 +472,7 @@ static int play_range(const struct options *o, const char *command)
                          .build = build,
                          .quiet = o->quiet,
                          .play = play};
-    c.n = verdicts_seeds(words.seeds, "rehome chaos --seeds 1..20", &c.first);
+    c.n = verdict_output_seeds(words.seeds, "rehome chaos --seeds 1..20", &c.first);
     refuse_if(c.first + c.n - 1 > UINT32_MAX, "a seed is 4294967295 at most");
     if (words.stop_after != NULL) {
         c.stop_after_us = options_duration_ms("--stop-after", words.stop_after) * INT64_C(1000);
@@ -507,7 +507,7 @@ int command_chaos(const struct options *o, struct view *view)
     outcome_need(workdir_find(&workdir));
 
     if (!words.print) {
-        verdicts_withdraw(words.report, words.junit);
+        verdict_output_withdraw(words.report, words.junit);
     }
 
     find_site();
@@ -518,7 +518,7 @@ int command_chaos(const struct options *o, struct view *view)
     }
     write_command(command);
     if (!words.print) {
-        verdicts_prepare(words.report, words.junit);
+        verdict_output_prepare(words.report, words.junit);
     }
 
     if (words.seeds != NULL) {

@@ -4,14 +4,14 @@
 #include "cluster/command/command.h"
 #include "cluster/command/course_file.h"
 #include "cluster/command/run_replay.h"
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/jepsen.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/table.h"
-#include "cluster/web/page/against.h"
+#include "cluster/web/page/comparison.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -90,7 +90,7 @@ const struct options_spec command_check_spec = {
     .doc = "Judges a recorded run again (an id or a folder); without one, the cluster that runs, "
            "or else the newest run.",
     .rows = {{"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
-             {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},
+             {"junit", 0, "FILE", VERDICT_OUTPUT_JUNIT, NULL, &junit},
              {"export-history", 0, NULL,
               "print its registrations and lookups instead, for Porcupine or Knossos",
               &export_history, NULL}},
@@ -103,9 +103,9 @@ int command_check(const struct options *o, struct view *s)
         return print_history(o);
     }
 
-    verdicts_withdraw(NULL, junit);
+    verdict_output_withdraw(NULL, junit);
     json_t *verdict = judge_run(o);
-    return verdicts_print(o, form, verdict, junit, judge_outcome(verdict));
+    return verdict_output_print(o, form, verdict, junit, judge_outcome(verdict));
 }
 
 static void check_report_options(const struct options *o)
@@ -183,8 +183,8 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
         }
     }
 
-    against_write(out_file_begin(&page),
-                  (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
+    comparison_write(out_file_begin(&page),
+                     (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
     if (output != NULL) {
         snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s", WORKDIR_PATH_MAX - 16, output);
     } else {

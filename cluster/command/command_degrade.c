@@ -1,6 +1,6 @@
 /* disk, clock, starve: faults that degrade one process. */
 #include "cluster/command/command.h"
-#include "cluster/command/degrading.h"
+#include "cluster/command/degrade_common.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
 
@@ -17,7 +17,7 @@ static void choose(const char *command, const char *options)
     char next[NAME_LEN];
     uint32_t n = 0;
 
-    (void)degrading_params(fault_params_words, &fault.params);
+    (void)degrade_common_params(fault_params_words, &fault.params);
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
         for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
             asked[k] =
@@ -52,7 +52,7 @@ static int degrade(const struct options *o, struct view *s)
     }
 
     snprintf(fault.target, sizeof fault.target, "%s", p->name);
-    return degrading_inject(o, s, &fault, time_word);
+    return degrade_common_inject(o, s, &fault, time_word);
 }
 
 #define OF_A_TARGET .args_doc = "TARGET", .args_min = 1, .args_max = 1, .fits = check_target

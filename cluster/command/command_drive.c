@@ -4,7 +4,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/lab/state/kept_logs.h"
+#include "cluster/lab/state/stored_logs.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
@@ -120,7 +120,7 @@ static void wait_for_nodes(struct view *s, uint64_t index)
     struct proc_id late;
 
     for (;;) {
-        survey_take(s->client, &s->cluster, APPLY_MS, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, APPLY_MS, &s->cluster_status);
         late = lagging_node(&s->cluster_status, t, index);
         if (!proc_id_some(late) || tick_now_us() >= until) {
             break;
@@ -140,7 +140,7 @@ static struct msg_op_done write_at(struct view *s, struct proc_id to,
                                    const struct msg_op_command *command, bool wait)
 {
     struct msg_op_done was = {.id = 0};
-    (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
+    (void)stored_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
     send_command(s, to, command, wait, &was);
     if (wait) {
         wait_for_nodes(s, was.value);
@@ -510,7 +510,7 @@ int command_forward(const struct options *o, struct view *s)
     char what[128];
     char undo[FAULTS_TEXT_LEN] = "";
 
-    outcome_need(look_node(s, node, &where));
+    outcome_need(cluster_view_node(s, node, &where));
     if (!device_id_some(topology_number(t, number))) {
         return no_such_number("number", number, t);
     }

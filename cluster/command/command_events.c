@@ -124,14 +124,14 @@ static void follow_events(const struct cluster *c, struct filter *f)
 /* The array is written event by event, because a run may have millions. */
 static void print_json(struct view *s, struct filter *f)
 {
-    json_t *head = look_add_moment(s, json_pack("{s:i}", "schema", 1));
+    json_t *head = cluster_view_add_moment(s, json_pack("{s:i}", "schema", 1));
     putchar('{');
     json_dumpf(head, stdout, JSON_COMPACT | JSON_EMBED);
     json_decref(head);
 
     fputs(",\"events\":[", stdout);
     f->separator = "";
-    look_events(s, each_event, f);
+    cluster_view_events(s, each_event, f);
     print_held(f);
     puts("]}");
 }
@@ -172,7 +172,7 @@ int command_events(const struct options *o, struct view *s)
         outcome_need(target_process(node, f.topology, &f.node));
     }
     if (device != NULL) {
-        f.device = look_find_device(f.topology, device);
+        f.device = cluster_view_find_device(f.topology, device);
     }
     if (last != NULL) {
         f.held_max = options_number("--last", last, 1, LAST_MAX);
@@ -189,7 +189,7 @@ int command_events(const struct options *o, struct view *s)
     } else if (o->json) {
         print_json(s, &f);
     } else {
-        look_events(s, each_event, &f);
+        cluster_view_events(s, each_event, &f);
         print_held(&f);
     }
 

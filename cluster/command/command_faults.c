@@ -1,9 +1,9 @@
 /* faults, heal: list the active faults, and undo them. */
-#include "cluster/command/aftermath.h"
 #include "cluster/command/command.h"
+#include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
-#include "cluster/lab/breaking/ended.h"
 #include "cluster/lab/breaking/leftovers.h"
+#include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
@@ -157,7 +157,7 @@ static void wait_for_leases(struct view *s, const struct faults *f)
     }
 
     PROC_SET_EACH (id, affected & proc_set_all(t)) {
-        aftermath_lease(s, id);
+        fault_progress_lease(s, id);
     }
 }
 
@@ -167,11 +167,11 @@ static void list_ended_processes(const struct cluster *c)
 {
     struct faults left;
     (void)faults_read(c, &left);
-    json_t *gone = ended_json(c, &left);
+    json_t *gone = unexpected_exits_json(c, &left);
 
     for (size_t i = 0; i < json_array_size(gone); i++) {
         char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
-        ended_text(json_array_get(gone, i), text, undo);
+        unexpected_exits_text(json_array_get(gone, i), text, undo);
         outcome_done(undo, "%s.", text);
     }
 
@@ -206,7 +206,7 @@ int command_heal(const struct options *o, struct view *s)
 
     int code = heal_all(s, &f);
     if (code == OUTCOME_DONE) {
-        code = aftermath_lost_disks(s);
+        code = fault_progress_lost_disks(s);
     }
     if (code == OUTCOME_DONE && !o->no_wait) {
         wait_for_leases(s, &f);

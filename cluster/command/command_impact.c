@@ -3,7 +3,7 @@
 #include "cluster/command/command.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "cluster/site/topology_notes.h"
 #include "cluster/study/impact/impact_files.h"
 #include "cluster/study/impact/loss_entries.h"
@@ -143,7 +143,7 @@ static void load(struct impact_site *site, const char *word)
     read_site(word, profile, path, &topology);
 
     site->study = study_new(&topology, lost_by);
-    site->assumed = assumed_read(path, &topology);
+    site->assumed = assumption_notes_read(path, &topology);
     site->warnings = topology_notes_warnings(&topology);
     const bool namesake = strcmp(topology.name, impact.site.label) == 0;
     snprintf(site->label, sizeof site->label, "%s%s", topology.name, namesake ? " (other)" : "");
@@ -231,7 +231,7 @@ static int run_study(struct impact_site *site, bool watched)
         return OUTCOME_DONE;
     }
 
-    TRY(findings_find(site->study, &work, &site->findings));
+    TRY(design_findings_find(site->study, &work, &site->findings));
     if (!quick && site == &impact.site) {
         TRY(rounds_pairs(site->study, &work));
     }
@@ -260,7 +260,7 @@ static void compute(struct impact_site *site, const struct options *o)
 
 static void play_for_real(const struct workdir *workdir, bool quiet)
 {
-    const struct figures *run = impact.only->typical;
+    const struct loss_cost *run = impact.only->typical;
     char path[WORKDIR_PATH_MAX];
     if (!quiet) {
         outcome_progress("on real processes, the loss and the repair take about %s",

@@ -1,6 +1,6 @@
 /* kill, start: break a process or a service, and bring it back. */
-#include "cluster/command/aftermath.h"
 #include "cluster/command/command.h"
+#include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/backend.h"
@@ -304,10 +304,10 @@ int command_kill(const struct options *o, struct view *s)
         print_faults(s, faults, all.n);
     }
     if (!o->no_wait) {
-        aftermath_watch(s, faults[0].at_us, AFTERMATH_STEADY_MS, for_ms, o->quiet);
+        fault_progress_watch(s, faults[0].at_us, FAULT_PROGRESS_STEADY_MS, for_ms, o->quiet);
     }
     if (for_ms > 0) {
-        const bool whole = aftermath_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
+        const bool whole = fault_progress_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
         code = undo_all(s, faults, all.n);
         if (!whole && code == OUTCOME_DONE) {
             code = outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted, so %s brought back early",
@@ -439,7 +439,7 @@ static void finish_start(const struct options *o, struct view *s, const char *na
 {
     const struct topology *t = &s->cluster.topology;
     if (!o->no_wait && !started->intact && !is_entry(t, name)) {
-        aftermath_lease(s, topology_proc_named(t, name));
+        fault_progress_lease(s, topology_proc_named(t, name));
     }
     if (o->json || o->quiet) {
         return;
@@ -462,7 +462,7 @@ int command_start(const struct options *o, struct view *s)
     for (uint32_t i = 0; i < all.n; i++) {
         start_one(s, all.names[i], service, &started[i]);
     }
-    TRY(aftermath_lost_disks(s));
+    TRY(fault_progress_lost_disks(s));
 
     int code = OUTCOME_DONE;
     for (uint32_t i = 0; i < all.n; i++) {

@@ -50,7 +50,8 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
 
     const char *node = label_proc_or(t, d->node, NULL);
     const char *number = label_filled_or(info.number, NULL);
-    const char *since = d->since_us != 0 ? look_stamp(s, d->since_us, stamp, sizeof stamp) : NULL;
+    const char *since =
+        d->since_us != 0 ? cluster_view_stamp(s, d->since_us, stamp, sizeof stamp) : NULL;
     return json_pack(
         "{s:s, s:s, s:s?, s:s?, s:i, s:s, s:s?, s:o*, s:o*, s:o*}", "device", info.name, "kind",
         kind_word(info.kind), "number", number, "node", node, "epoch", (int)d->epoch, "state",
@@ -112,10 +113,11 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
                (int)json_integer_value(json_object_get(now, "epoch")));
     }
 
-    look_events(s, add_to_history, &history);
+    cluster_view_events(s, add_to_history, &history);
     if (json) {
-        table_json(look_add_moment(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations",
-                                                now, "history", history.list)));
+        table_json(
+            cluster_view_add_moment(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations",
+                                                 now, "history", history.list)));
     }
     json_decref(now);
 }
@@ -142,7 +144,7 @@ static void devices_table(const struct view *s, const struct msg_op_device *rows
         table_cell(table, "%s", label_proc_or(t, rows[i].node, "-"));
         table_cell(table, "%u", rows[i].epoch);
         table_cell(table, "%s", state_word(&info, &rows[i]));
-        look_stamp(s, rows[i].since_us, stamp, sizeof stamp);
+        cluster_view_stamp(s, rows[i].since_us, stamp, sizeof stamp);
         table_cell(table, "%s", stamp + (rows[i].since_us != 0 ? year : 0));
     }
     table_end(&table);
@@ -156,7 +158,7 @@ static int read_error(const struct view *s, struct proc_id node, bool linear, en
         char moment[WORKDIR_PATH_MAX];
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "%s was %s: %s", topology_name(t, node),
                              cluster_status_state_word(s->cluster_status.procs[node.v - 1].state),
-                             look_moment(s, moment, sizeof moment));
+                             cluster_view_moment(s, moment, sizeof moment));
     }
     if (linear && !proc_id_some(s->cluster_status.leader)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome registrations --read local",
@@ -182,9 +184,9 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
         for (uint32_t i = 0; i < n; i++) {
             json_array_append_new(list, device_json(s, &rows[i]));
         }
-        table_json(look_add_moment(s, json_pack("{s:i, s:s, s:I, s:s, s:o}", "schema", 1, "read",
-                                                read_kind, "index", (json_int_t)index, "node", name,
-                                                "registrations", list)));
+        table_json(cluster_view_add_moment(
+            s, json_pack("{s:i, s:s, s:I, s:s, s:o}", "schema", 1, "read", read_kind, "index",
+                         (json_int_t)index, "node", name, "registrations", list)));
         return;
     }
 
@@ -192,7 +194,7 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
     if (s->past != NULL) {
         char moment[WORKDIR_PATH_MAX];
         outcome_progress("%u devices, as %s had them at index %llu (%s)", n, name,
-                         (unsigned long long)index, look_moment(s, moment, sizeof moment));
+                         (unsigned long long)index, cluster_view_moment(s, moment, sizeof moment));
     } else {
         outcome_progress("%u devices, as %s has them at index %llu (%s read)", n, name,
                          (unsigned long long)index, read_kind);
@@ -229,12 +231,12 @@ int command_registrations(const struct options *o, struct view *s)
     uint32_t n = 0;
     uint64_t index = 0;
 
-    outcome_need(look_node(s, node_word, &node));
+    outcome_need(cluster_view_node(s, node_word, &node));
     if (o->args_n > 0) {
-        device = look_find_device(&s->cluster.topology, o->args[0]);
+        device = cluster_view_find_device(&s->cluster.topology, o->args[0]);
     }
 
-    enum err err = look_devices(s, node, linear, &rows, &n, &index, &reason);
+    enum err err = cluster_view_devices(s, node, linear, &rows, &n, &index, &reason);
     if (err != ERR_OK) {
         return read_error(s, node, linear, err, reason);
     }
@@ -251,8 +253,8 @@ int command_registrations(const struct options *o, struct view *s)
 static void add_call(const struct topology *t, const struct msg_op_call *c, struct table *table,
                      json_t *list)
 {
-    const struct device_info device = look_device(t, c->device, "-");
-    const struct device_info other = look_device(t, c->other, "-");
+    const struct device_info device = cluster_view_device(t, c->device, "-");
+    const struct device_info other = cluster_view_device(t, c->other, "-");
     char call[20];
     snprintf(call, sizeof call, "%016llx", (unsigned long long)c->call.v);
 
@@ -316,14 +318,14 @@ int command_calls(const struct options *o, struct view *s)
                          COLUMN_STATE, COLUMN_FOR);
     }
 
-    struct msg_op_call *rows = look_calls(s, &n);
+    struct msg_op_call *rows = cluster_view_calls(s, &n);
     for (uint32_t i = 0; i < n; i++) {
         add_call(&s->cluster.topology, &rows[i], table, list);
     }
     free(rows);
 
     if (o->json) {
-        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
+        table_json(cluster_view_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "calls", list)));
     } else {
         /* Two SIP devices may talk on after the death of the only node that knew of their call. */
         table_end_or(&table, s->cluster.topology.sip_n > 0 ? "no running process knows of a call"
@@ -335,7 +337,7 @@ int command_calls(const struct options *o, struct view *s)
 static void add_agent(const struct topology *t, const struct msg_op_agent *a, struct table *table,
                       json_t *list)
 {
-    const struct device_info device = look_device(t, a->device, "-");
+    const struct device_info device = cluster_view_device(t, a->device, "-");
     const char *skill = "-";
     for (uint32_t i = 0; i < t->skills_n; i++) {
         if (t->skills[i].number == a->skill) {
@@ -382,14 +384,15 @@ int command_agents(const struct options *o, struct view *s)
                          COLUMN_REASON, COLUMN_IN_SERVICE);
     }
 
-    struct msg_op_agent *rows = look_agents(s, &n);
+    struct msg_op_agent *rows = cluster_view_agents(s, &n);
     for (uint32_t i = 0; i < n; i++) {
         add_agent(&s->cluster.topology, &rows[i], table, list);
     }
     free(rows);
 
     if (o->json) {
-        table_json(look_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "agents", list)));
+        table_json(
+            cluster_view_add_moment(s, json_pack("{s:i, s:o}", "schema", 1, "agents", list)));
     } else {
         table_end_or(&table, "no active PG side knows of an agent");
     }

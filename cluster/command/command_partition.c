@@ -1,7 +1,7 @@
 /* partition, slow: cut or degrade the network between processes. */
-#include "cluster/command/aftermath.h"
 #include "cluster/command/command.h"
-#include "cluster/command/degrading.h"
+#include "cluster/command/degrade_common.h"
+#include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/host/backend.h"
@@ -85,7 +85,7 @@ int command_partition(const struct options *o, struct view *s)
     if (!o->quiet) {
         print_cut(s, &f);
     }
-    return aftermath_follow(s, o, &f, for_ms);
+    return fault_progress_follow(s, o, &f, for_ms);
 }
 
 static const char *fault_params_words[FAULT_PARAMS_PARTS];
@@ -94,7 +94,7 @@ static struct fault_params params;
 static void check_params(const struct options *o)
 {
     (void)o;
-    if (degrading_params(fault_params_words, &params) == 0) {
+    if (degrade_common_params(fault_params_words, &params) == 0) {
         exit(outcome_error(OUTCOME_USAGE, "rehome slow --help",
                            "slow needs --latency, --jitter, --loss or --rate"));
     }
@@ -130,5 +130,5 @@ const struct options_spec command_slow_spec = {
 int command_slow(const struct options *o, struct view *s)
 {
     struct fault f = {.kind = FAULT_SLOW, .cut = find_link(o, s), .params = params};
-    return degrading_inject(o, s, &f, time_word);
+    return degrade_common_inject(o, s, &f, time_word);
 }

@@ -134,7 +134,7 @@ static struct proc_id find_node(const struct view *s, const char *word_or_null)
     if (word_or_null != NULL) {
         outcome_need(target_find(word_or_null, t, &s->cluster_status, &id));
     } else {
-        outcome_need(look_node(s, NULL, &id));
+        outcome_need(cluster_view_node(s, NULL, &id));
     }
 
     if (topology_proc_of(t, id)->kind != PROC_NODE) {
@@ -163,7 +163,7 @@ static int show_log(const struct view *s, const struct options *o)
 
     struct device_id only = {0};
     if (device != NULL) {
-        only = look_find_device(&s->cluster.topology, device);
+        only = cluster_view_find_device(&s->cluster.topology, device);
     }
 
     raft_log_show(s, node, tail_n, only, o->json);
@@ -190,7 +190,7 @@ static int snapshot(struct view *s, const struct options *o)
                                  topology_name(t, node));
         }
         tick_sleep_ms(POLL_MS);
-        survey_take(s->client, &s->cluster, NOTICE_MS, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, NOTICE_MS, &s->cluster_status);
     }
 
     const uint64_t index = o->no_wait ? done.value : *has;
@@ -434,7 +434,7 @@ int command_raft(const struct options *o, struct view *s)
     switch (action) {
     case MEMBERS:
         if (o->json) {
-            table_json(look_add_moment(s, raft_list_json(s)));
+            table_json(cluster_view_add_moment(s, raft_list_json(s)));
         } else if (o->args_n > 0) {
             members_table(s);
         } else {

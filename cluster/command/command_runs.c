@@ -4,7 +4,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/recording.h"
 #include "cluster/lab/host/disk_budget.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "node/base/number.h"
 #include "node/base/plural.h"

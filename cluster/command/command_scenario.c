@@ -8,10 +8,10 @@
 #include "cluster/chaos/verdict/overview.h"
 #include "cluster/command/command.h"
 #include "cluster/command/own_programs.h"
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -106,7 +106,7 @@ static int run_one(const struct workdir *h, const struct scenario *s, const char
 {
     json_t *verdict = NULL;
     int code = play(h, s, word, report, o, &verdict);
-    return verdicts_print(o, form, verdict, junit, code);
+    return verdict_output_print(o, form, verdict, junit, code);
 }
 
 /* The worse of two exit codes. From best to worst: pass, inconclusive, fail, an error. */
@@ -429,10 +429,10 @@ static int apply_target(const struct options *o, const struct scenario_all *all,
 static void withdraw_all(const struct scenario_all *all)
 {
     char path[PATH_MAX];
-    struct delivered files;
+    struct bundled_files files;
 
     /* A file that has become invalid is not in `all`, and only its file name is known. */
-    delivered_list("scenarios", &files);
+    bundled_files_list("scenarios", &files);
     for (uint32_t i = 0; all->complaints != NULL && i < files.n; i++) {
         snprintf(path, sizeof path, "%s/%s", report, files.names[i]);
         scenario_run_withdraw(path);
@@ -466,9 +466,9 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
                              "--here or --backend sim, not both");
     }
 
-    bounds = verdicts_bounds(at_most);
+    bounds = verdict_output_bounds(at_most);
     own_programs_prepare(&companions, backend_word);
-    verdicts_withdraw(report, junit);
+    verdict_output_withdraw(report, junit);
     if (every) {
         outcome_need(scenario_load(all));
     } else if (here || topology != NULL) {
@@ -497,7 +497,7 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
         outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
 
-    verdicts_prepare(report, junit);
+    verdict_output_prepare(report, junit);
     if (every) {
         return run_all(&h, all, o);
     }
@@ -525,8 +525,8 @@ const struct options_spec command_scenario_spec = {
              {"profile", 0, COMMAND_PROFILES, "the timer profile", NULL, &profile},
              {"seed", 0, "N", "of the traffic", NULL, &seed},
              {"report", 0, "DIR", "put the report there, too", NULL, &report},
-             {"junit", 0, "FILE", VERDICTS_JUNIT, NULL, &junit},
-             {"at-most", 0, "FIELD=MS,...", VERDICTS_AT_MOST, NULL, &at_most},
+             {"junit", 0, "FILE", VERDICT_OUTPUT_JUNIT, NULL, &junit},
+             {"at-most", 0, "FIELD=MS,...", VERDICT_OUTPUT_AT_MOST, NULL, &at_most},
              {"with", 0, "COMMAND...", OWN_PROGRAMS_WITH, NULL, companions.with},
              {"judge", 0, "COMMAND...", OWN_PROGRAMS_JUDGE, NULL, companions.judge},
              {"here", 0, NULL, "in the cluster that is up", &here, NULL}},

@@ -7,10 +7,10 @@
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/command/command.h"
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/run_folder.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
@@ -370,7 +370,7 @@ static void read_seeds(struct range *r, bool json)
                            "sim needs --seeds A..B: which clusters to draw"));
     }
 
-    r->n = verdicts_seeds(text, "rehome sim --seeds 1..100", &r->first);
+    r->n = verdict_output_seeds(text, "rehome sim --seeds 1..100", &r->first);
     if (words.shrink != NULL && (r->n != 1 || words.seeds != NULL)) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --shrink 42",
                            "--shrink takes one seed, instead of --seeds"));
@@ -407,7 +407,7 @@ static void read_selection(struct sim_seed *s)
     s->traffic = 100;
 
     if (words.faults != NULL) {
-        s->kinds = verdicts_kinds(words.faults, "rehome sim --seeds 1..100 --faults");
+        s->kinds = verdict_output_kinds(words.faults, "rehome sim --seeds 1..100 --faults");
     }
     if (words.faults_max != NULL) {
         s->faults_max =

@@ -3,14 +3,14 @@
 #include "cluster/command/pg_switch.h"
 #include "cluster/command/status_json.h"
 #include "cluster/judge/figures/site_procs.h"
-#include "cluster/lab/breaking/ended.h"
+#include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/query/cluster_view.h"
+#include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/lab/query/look.h"
-#include "cluster/lab/query/look_outage.h"
 #include "cluster/lab/query/raft_show.h"
-#include "cluster/lab/state/kept_logs.h"
+#include "cluster/lab/state/stored_logs.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -178,7 +178,7 @@ static void headline(struct view *s, const struct faults *faults, bool healthy,
 {
     char moment[WORKDIR_PATH_MAX];
     if (s->past != NULL) {
-        printf("%s\n", look_moment(s, moment, sizeof moment));
+        printf("%s\n", cluster_view_moment(s, moment, sizeof moment));
     }
 
     if (healthy) {
@@ -200,7 +200,7 @@ static void headline(struct view *s, const struct faults *faults, bool healthy,
     json_t *gone = status_json_gone(s, faults);
     for (size_t i = 0; i < json_array_size(gone); i++) {
         char text[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
-        ended_text(json_array_get(gone, i), text, undo);
+        unexpected_exits_text(json_array_get(gone, i), text, undo);
         end_with_undo(s, printf("gone   %s", text), undo);
     }
     json_decref(gone);
@@ -269,7 +269,7 @@ static void controller_text(const char *name, const struct cluster_status_proc *
         return;
     }
 
-    const char *duty = look_controller_duty(p);
+    const char *duty = cluster_view_controller_duty(p);
     snprintf(ret, SIDE_LEN, "%s %s%s%llu %s, %u %s", name, duty, duty[0] != '\0' ? ", " : "",
              (unsigned long long)p->icm.tcd_rows, plural_of(p->icm.tcd_rows, "record", "records"),
              p->icm.queued, plural_of(p->icm.queued, "caller waits", "callers wait"));
@@ -394,14 +394,14 @@ int command_status(const struct options *o, struct view *s)
     struct faults faults;
     char why[CLUSTER_STATUS_WHY_LEN];
 
-    look_homes(s, &homes);
+    cluster_view_homes(s, &homes);
     bool healthy = cluster_status_healthy(&s->cluster_status, &s->cluster.topology, &homes, why);
-    look_faults(s, &faults);
+    cluster_view_faults(s, &faults);
 
     /* Behind a cut, every process may report that it is well while callers reach nobody. */
     struct site_outage outage = {.text = ""};
     if (healthy ? faults.n > 0 : !o->json) {
-        outage = look_outage(s);
+        outage = cluster_view_outage(s);
     }
     if (healthy && outage.text[0] != '\0') {
         healthy = false;
@@ -409,7 +409,7 @@ int command_status(const struct options *o, struct view *s)
     }
 
     if (o->json) {
-        table_json(look_add_moment(s, status_json_all(s, &homes, healthy, why)));
+        table_json(cluster_view_add_moment(s, status_json_all(s, &homes, healthy, why)));
     } else {
         headline(s, &faults, healthy, &outage, why);
         nodes_table(s, &homes, &faults);
@@ -420,7 +420,7 @@ int command_status(const struct options *o, struct view *s)
     }
 
     if (s->past == NULL) {
-        (void)kept_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
+        (void)stored_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
         (void)disk_loss_check_quorum(&s->cluster, &s->cluster_status);
         disk_loss_explain_wait(&s->cluster, &s->cluster_status);
     }
@@ -497,7 +497,7 @@ int command_pg(const struct options *o, struct view *s)
     }
 
     if (o->json) {
-        table_json(look_add_moment(s, sides_json(s)));
+        table_json(cluster_view_add_moment(s, sides_json(s)));
     } else {
         pg_table(s);
     }

@@ -1,6 +1,6 @@
 /* The subcommand `sweep`: an experiment over many seeds, with a table, a CSV file and charts. */
 #include "cluster/command/command.h"
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/study/sweep/sweep_data.h"
 #include "cluster/study/sweep/sweep_doubts.h"
@@ -86,7 +86,7 @@ static int read_options(const struct options *o)
 
     ask.first_seed = 1;
     if (seeds != NULL) {
-        ask.seeds = verdicts_seeds(seeds, EXAMPLE, &ask.first_seed);
+        ask.seeds = verdict_output_seeds(seeds, EXAMPLE, &ask.first_seed);
     }
     if (ask.first_seed + ask.seeds - 1 > UINT32_MAX) {
         return outcome_error(OUTCOME_USAGE, EXAMPLE, "a seed is at most %u", UINT32_MAX);

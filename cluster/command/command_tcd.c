@@ -262,8 +262,8 @@ static int print_call(const struct view *s, json_t *rows, bool json)
     if (json) {
         char number[CALL_DIGITS + 1];
         snprintf(number, sizeof number, "%016" PRIx64, id.v);
-        table_json(look_add_moment(s, json_pack("{s:i, s:s, s:O, s:O}", "schema", 1, "call", number,
-                                                "story", sentences, "rows", rows)));
+        table_json(cluster_view_add_moment(s, json_pack("{s:i, s:s, s:O, s:O}", "schema", 1, "call",
+                                                        number, "story", sentences, "rows", rows)));
     } else {
         print_story(id, sentences);
     }
@@ -279,7 +279,8 @@ static int print_ledger(struct view *s, json_t *rows, bool json)
     outcome_need(call_records_ledger(s, &ledger));
 
     if (json) {
-        json_t *root = look_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows));
+        json_t *root =
+            cluster_view_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows));
         json_object_set(root, "ledger", ledger);
         table_json(root);
     } else {
@@ -349,7 +350,7 @@ int command_tcd(const struct options *o, struct view *s)
     } else if (check) {
         code = print_ledger(s, rows, o->json);
     } else if (o->json) {
-        table_json(look_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows)));
+        table_json(cluster_view_add_moment(s, json_pack("{s:i, s:O}", "schema", 1, "rows", rows)));
     } else if (csv) {
         rows_csv(rows, columns);
     } else {

@@ -7,7 +7,7 @@
 #include "cluster/site/topology_new.h"
 #include "cluster/site/topology_notes.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/question.h"
 #include "cluster/terminal/table.h"
 #include "node/config/topology_file.h"
@@ -89,7 +89,7 @@ static int write_new(const struct site_answers *s, const char *path, struct topo
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     site_write(s, f);
-    memory_end(f);
+    memory_text_end(f);
 
     int code = OUTCOME_DONE;
     if (topology_file_parse(path, text, stderr, ret) != ERR_OK) {

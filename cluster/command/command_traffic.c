@@ -15,7 +15,7 @@ static int wait_until_over(struct view *s)
     int64_t until = tick_now_us() + (int64_t)OVER_MS * 1000;
 
     for (;;) {
-        survey_take(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
         if (call_traffic_is_over(s->client, &s->cluster, &s->cluster_status, why)) {
             return OUTCOME_DONE;
         }

@@ -11,9 +11,9 @@
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
-#include "cluster/lab/lifecycle/stopping.h"
+#include "cluster/lab/lifecycle/stop_time.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/lab/state/kept_undo.h"
+#include "cluster/lab/state/stored_undo.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
@@ -203,7 +203,7 @@ int command_up(const struct options *o, struct view *s)
     sip_address_warn(c);
 
     static char undo[ADVICE_MAX];
-    const bool edited = kept_undo_find(c, undo);
+    const bool edited = stored_undo_find(c, undo);
     if (o->json) {
         table_json(json_pack("{s:i, s:o, s:s, s:s, s:o, s:b, s:s?, s:O, s:o}", "schema", 1,
                              "cluster", json_text_of(c->name), "backend", c->backend, "block",
@@ -217,7 +217,7 @@ int command_up(const struct options *o, struct view *s)
         }
     }
     fflush(stdout);
-    kept_undo_forget(c);
+    stored_undo_forget(c);
 
     json_decref(r.changes);
     return OUTCOME_DONE;
@@ -307,21 +307,21 @@ static int64_t run_now_us(const struct cluster *c)
 
 static int stop_and_judge(const struct cluster *c, json_t **ret_verdict)
 {
-    int64_t until_us = stopping_since(c);
+    int64_t until_us = stop_time_since(c);
     if (until_us == 0) {
         until_us = run_now_us(c);
     }
 
-    const bool noted = stopping_note(c, until_us);
+    const bool noted = stop_time_note(c, until_us);
     const int stopped = cluster_down(c, false);
     if (!noted) {
-        (void)stopping_note(c, until_us); /* the processes have freed some space */
+        (void)stop_time_note(c, until_us); /* the processes have freed some space */
     }
     TRY(stopped);
 
     const int code = judge_cluster(c, until_us, ret_verdict);
     if (code == OUTCOME_DATA) {
-        stopping_forget(c); /* another try would fail, too */
+        stop_time_forget(c); /* another try would fail, too */
     } else if (code != OUTCOME_DONE) {
         outcome_progress("The cluster was still stopped, and its state is kept. The same command "
                          "judges it; --no-report does without a verdict.");
@@ -354,11 +354,11 @@ int command_down(const struct options *o, struct view *s)
 
     /* The next `down` gives the verdict, if the files can be read by then. */
     if (ran && damaged && !unjudged) {
-        (void)stopping_note(c, run_now_us(c));
+        (void)stop_time_note(c, run_now_us(c));
     }
 
-    const bool judges = !damaged && !unjudged && (ran || stopping_since(c) != 0);
-    if (judges && stopping_since(c) == 0 && isatty(STDERR_FILENO)) {
+    const bool judges = !damaged && !unjudged && (ran || stop_time_since(c) != 0);
+    if (judges && stop_time_since(c) == 0 && isatty(STDERR_FILENO)) {
         recovery_wait(s, o->quiet);
     }
     if (judges) {
@@ -372,7 +372,7 @@ int command_down(const struct options *o, struct view *s)
     fflush(stdout);
     if (!destroy) {
         outcome_need(load_code); /* damaged state is no error once it is destroyed */
-        stopping_forget(c);
+        stop_time_forget(c);
     }
 
     int code = OUTCOME_DONE;

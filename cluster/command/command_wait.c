@@ -44,7 +44,7 @@ static int ask(struct view *s, json_t **ret_found)
     struct cluster_status_homes homes = {0};
     char why[CLUSTER_STATUS_WHY_LEN];
 
-    look_homes(s, &homes);
+    cluster_view_homes(s, &homes);
     bool healthy = cluster_status_healthy(&s->cluster_status, t, &homes, why);
     json_t *status = status_json_all(s, &homes, healthy, why);
 
@@ -74,7 +74,7 @@ int command_wait(const struct options *o, struct view *s)
         json_decref(found);
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
         outcome_need(workdir_check_still_up(&s->cluster));
-        survey_take(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
         code = ask(s, &found);
     }
 

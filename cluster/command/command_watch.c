@@ -4,7 +4,7 @@
 #include "cluster/lab/query/browse.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/lab/query/watch_screen.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/screen.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
@@ -50,9 +50,9 @@ static void show(struct watching *w, const char *keys)
 {
     struct watch_screen *p = &w->picture;
     p->cluster_status = w->s->cluster_status;
-    look_homes(w->s, &p->homes);
+    cluster_view_homes(w->s, &p->homes);
     faults_free(&p->faults);
-    look_faults(w->s, &p->faults);
+    cluster_view_faults(w->s, &p->faults);
     p->healthy = cluster_status_healthy(&p->cluster_status, p->topology, &p->homes, p->why);
 
     screen_frame(&w->frame);
@@ -78,7 +78,7 @@ static void each_event(void *context, const struct event *e, const char *line)
 static void survey(struct watching *w)
 {
     char stamp[TICK_STAMP_LEN];
-    survey_take(w->s->client, &w->s->cluster, ANSWER_MS, &w->s->cluster_status);
+    status_poll_run(w->s->client, &w->s->cluster, ANSWER_MS, &w->s->cluster_status);
     snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
              tick_stamp(w->s->cluster_status.wall_us, stamp) + sizeof "2026-11-23");
 }
@@ -142,7 +142,7 @@ static void play_recording(struct watching *w, bool from_begin)
         replay_to(p->replay, at, &s->cluster_status);
 
         char moment[WORKDIR_PATH_MAX];
-        look_moment(s, moment, sizeof moment);
+        cluster_view_moment(s, moment, sizeof moment);
         snprintf(w->picture.title, sizeof w->picture.title, "%.120s%s", moment,
                  replay_note(paused, at == p->end_us));
         snprintf(moment, sizeof moment, "space %s  left, right  f fault  speed %.3g",

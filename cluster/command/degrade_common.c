@@ -1,12 +1,13 @@
-#include "cluster/command/degrading.h"
+#include "cluster/command/degrade_common.h"
 
-#include "cluster/command/aftermath.h"
+#include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/fault/delay_line.h"
 
 #include <stdlib.h>
 
-uint32_t degrading_params(const char *const words[FAULT_PARAMS_PARTS], struct fault_params *ret)
+uint32_t degrade_common_params(const char *const words[FAULT_PARAMS_PARTS],
+                               struct fault_params *ret)
 {
     uint32_t n = 0;
     for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
@@ -19,8 +20,8 @@ uint32_t degrading_params(const char *const words[FAULT_PARAMS_PARTS], struct fa
     return n;
 }
 
-int degrading_inject(const struct options *o, struct view *s, struct fault *f,
-                     const char *time_or_null)
+int degrade_common_inject(const struct options *o, struct view *s, struct fault *f,
+                          const char *time_or_null)
 {
     char parts[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
     uint32_t for_ms = time_or_null != NULL ? options_duration_ms("--for", time_or_null) : 0;
@@ -44,5 +45,5 @@ int degrading_inject(const struct options *o, struct view *s, struct fault *f,
         outcome_advice("see why:", undo);
     }
 
-    return aftermath_follow(s, o, f, for_ms);
+    return fault_progress_follow(s, o, f, for_ms);
 }

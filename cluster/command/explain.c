@@ -1,6 +1,6 @@
 #include "cluster/command/explain.h"
 
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/judge/check/check.h"
 #include "cluster/judge/figures/tradeoff.h"
@@ -349,7 +349,7 @@ static void offer_checks(struct search *s)
 
     const char *scenario = NULL;
     const struct promise *p = NULL;
-    for (size_t i = 0; (p = promised_nth(i, &scenario)) != NULL; i++) {
+    for (size_t i = 0; (p = bundled_promises_nth(i, &scenario)) != NULL; i++) {
         offer(s, scenario, p->id, p->text);
     }
 

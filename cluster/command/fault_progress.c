@@ -1,10 +1,10 @@
-#include "cluster/command/aftermath.h"
+#include "cluster/command/fault_progress.h"
 
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/query/look_outage.h"
+#include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
@@ -44,10 +44,10 @@ static bool has_settled(struct view *s, uint32_t survey_ms)
     const struct topology *t = &s->cluster.topology;
     struct cluster_status_homes homes;
 
-    survey_take(s->client, &s->cluster, survey_ms, &s->cluster_status);
+    status_poll_run(s->client, &s->cluster, survey_ms, &s->cluster_status);
     const bool island = has_island(s);
     if ((!island && !proc_id_some(s->cluster_status.leader)) ||
-        survey_homes(s->client, &s->cluster, &s->cluster_status, &homes) != ERR_OK) {
+        status_poll_homes(s->client, &s->cluster, &s->cluster_status, &homes) != ERR_OK) {
         return false;
     }
 
@@ -80,7 +80,7 @@ static bool is_stranded(const struct view *s)
 static bool is_final(struct view *s, struct site_outage *ret_outage)
 {
     const bool settled = has_settled(s, PATIENT_MS) || is_stranded(s);
-    *ret_outage = look_outage(s);
+    *ret_outage = cluster_view_outage(s);
     return settled && !ret_outage->recovers;
 }
 
@@ -100,7 +100,7 @@ static void print_end(struct view *s, bool final, const struct site_outage *outa
     } else if (!final || is_stranded(s)) {
         struct cluster_status_homes homes;
         char why[CLUSTER_STATUS_WHY_LEN];
-        look_homes(s, &homes);
+        cluster_view_homes(s, &homes);
         if (!cluster_status_healthy(&s->cluster_status, &s->cluster.topology, &homes, why)) {
             outcome_progress("nobody lacks service, but %s", why);
             outcome_advice("next:", "rehome status");
@@ -108,7 +108,8 @@ static void print_end(struct view *s, bool final, const struct site_outage *outa
     }
 }
 
-void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms, bool quiet)
+void fault_progress_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
+                          bool quiet)
 {
     int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const int64_t over = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
@@ -155,17 +156,17 @@ void aftermath_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t
 static uint32_t notice_ms(const struct topology *t)
 {
     int64_t us = topology_silence(t).us;
-    return (uint32_t)(us / 1000) + AFTERMATH_STEADY_MS;
+    return (uint32_t)(us / 1000) + FAULT_PROGRESS_STEADY_MS;
 }
 
-void aftermath_lease(struct view *s, struct proc_id id)
+void fault_progress_lease(struct view *s, struct proc_id id)
 {
     int64_t until = tick_now_us() + (int64_t)LEASE_MS * 1000 * slowdown_of(&s->cluster.topology);
     const struct topology_proc *p = topology_proc_of(&s->cluster.topology, id);
 
     tick_catch_interrupts();
     while (p->kind == PROC_NODE && tick_now_us() < until && !tick_interrupted()) {
-        survey_take(s->client, &s->cluster, POLL_MS * 5, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, POLL_MS * 5, &s->cluster_status);
         if (s->cluster_status.procs[id.v - 1].node.lease ||
             cluster_status_spare(&s->cluster_status, &s->cluster.topology, id) ||
             s->cluster_status.nodes_up * 2 <= s->cluster_status.nodes) {
@@ -175,18 +176,18 @@ void aftermath_lease(struct view *s, struct proc_id id)
     }
 }
 
-int aftermath_lost_disks(struct view *s)
+int fault_progress_lost_disks(struct view *s)
 {
     TRY(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
 
     if (disk_loss_nodes(&s->cluster) != 0) {
-        survey_take(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
+        status_poll_run(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
         disk_loss_explain_wait(&s->cluster, &s->cluster_status);
     }
     return OUTCOME_DONE;
 }
 
-bool aftermath_until(int64_t until_us)
+bool fault_progress_until(int64_t until_us)
 {
     tick_catch_interrupts();
     while (tick_now_us() < until_us && !tick_interrupted()) {
@@ -198,23 +199,23 @@ bool aftermath_until(int64_t until_us)
     return whole;
 }
 
-int aftermath_follow(struct view *s, const struct options *o, const struct fault *f,
-                     uint32_t for_ms)
+int fault_progress_follow(struct view *s, const struct options *o, const struct fault *f,
+                          uint32_t for_ms)
 {
     const struct topology *t = &s->cluster.topology;
     if (!o->no_wait) {
-        aftermath_watch(s, f->at_us, notice_ms(t), for_ms, o->quiet);
+        fault_progress_watch(s, f->at_us, notice_ms(t), for_ms, o->quiet);
     }
 
     if (for_ms > 0) {
-        (void)aftermath_until(f->at_us + (int64_t)for_ms * 1000);
+        (void)fault_progress_until(f->at_us + (int64_t)for_ms * 1000);
         outcome_need(break_undo(s->client, &s->cluster, f->id));
     }
 
     if (for_ms > 0 && !o->no_wait) {
         const uint64_t affected = faults_affected(t, f) & proc_set_all(t);
         PROC_SET_EACH (id, affected) {
-            aftermath_lease(s, id);
+            fault_progress_lease(s, id);
         }
     }
 

@@ -1,6 +1,6 @@
 #include "cluster/command/command.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/output.h"
 #include "cluster/terminal/text.h"
@@ -18,12 +18,12 @@ struct entry {
     const char *word;
     const struct options_spec *spec;
     int (*run)(const struct options *o, struct view *s);
-    enum look_need needs;
+    enum cluster_view_need needs;
     const char *text;
 };
 
 #define COMMAND_ROW(word, needs, text) \
-    {#word, &command_##word##_spec, command_##word, LOOK_##needs, text},
+    {#word, &command_##word##_spec, command_##word, CLUSTER_VIEW_##needs, text},
 static const struct entry commands[] = {COMMAND_LIST(COMMAND_ROW)};
 #define COMMANDS_N (sizeof commands / sizeof commands[0])
 
@@ -72,7 +72,7 @@ static struct view view;
 
 static void close_view(void)
 {
-    look_close(&view);
+    cluster_view_close(&view);
 }
 
 static int offer_guess(const struct guess *g, const char *typed_or_null)
@@ -168,6 +168,6 @@ int main(int argc, char **argv)
     struct options o;
     options_parse(command->spec, argc - 1, argv + 1, &o);
     cleanup_add(close_view);
-    outcome_need(look_open(command->spec, &o, command->needs, &view));
+    outcome_need(cluster_view_open(command->spec, &o, command->needs, &view));
     return command->run(&o, &view);
 }

@@ -21,8 +21,8 @@ static json_t *status_of(const struct cluster *c, struct operator_client *client
     s->cluster = *c;
     s->client = client;
 
-    survey_take(client, c, SURVEY_WAIT_MS, &s->cluster_status);
-    look_homes(s, &homes);
+    status_poll_run(client, c, SURVEY_WAIT_MS, &s->cluster_status);
+    cluster_view_homes(s, &homes);
     const bool healthy = cluster_status_healthy(&s->cluster_status, &c->topology, &homes, why);
 
     json_t *status = status_json_all(s, &homes, healthy, why);

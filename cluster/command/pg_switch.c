@@ -1,7 +1,7 @@
 #include "cluster/command/pg_switch.h"
 
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"

@@ -3,10 +3,10 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/state_copy.h"
-#include "cluster/lab/host/unfinished.h"
 #include "cluster/lab/lifecycle/rebuild.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/question.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -31,7 +31,7 @@ struct rescue {
     const struct options *o;
     const struct cluster *c;
     struct rebuild rebuild;
-    struct kept_logs *logs;        /* of all nodes; NULL until they are read */
+    struct stored_logs *logs;      /* of all nodes; NULL until they are read */
     struct backup content;         /* what is saved, or what the new era begins with */
     struct backup newest;          /* of the most up-to-date log; empty if there is none */
     char before[WORKDIR_PATH_MAX]; /* the backup that undoes a restore; may be empty */
@@ -65,7 +65,7 @@ static int run(const struct options *o, const struct view *s, struct rescue *r,
     }
 
     if (r->logs != NULL) {
-        kept_logs_free(&r->logs);
+        stored_logs_free(&r->logs);
     }
     rebuild_close(&r->rebuild);
     free(r);
@@ -101,14 +101,14 @@ static json_t *content_json(const struct rescue *r, struct registry_era at)
 static int read_logs(struct rescue *r)
 {
     if (r->logs != NULL) {
-        kept_logs_free(&r->logs);
+        stored_logs_free(&r->logs);
     }
 
-    TRY(kept_logs_read(r->c, &r->logs));
+    TRY(stored_logs_read(r->c, &r->logs));
     if (r->logs->newest.snapshot == NULL) {
         return OUTCOME_DONE;
     }
-    return kept_backup_extract(r->c, &r->logs->newest, &r->newest);
+    return stored_backup_extract(r->c, &r->logs->newest, &r->newest);
 }
 
 /* -- backup. -- */
@@ -118,7 +118,7 @@ static int take(struct rescue *r, bool *ret_complete)
 {
     const struct cluster_status *s = &r->rebuild.status;
     const bool has_leader = proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease &&
-                            !kept_logs_warn_of_old_era(r->c, s);
+                            !stored_logs_warn_of_old_era(r->c, s);
 
     /* On a full disk the leader could not store a snapshot. */
     if (has_leader && (backend_of(r->c)->away || !workdir_lacks_room(r->c->folder, SNAPSHOT_MIB))) {
@@ -128,7 +128,7 @@ static int take(struct rescue *r, bool *ret_complete)
 
     TRY(read_logs(r));
     if (r->logs->newest.snapshot == NULL) {
-        TRY(kept_logs_refuse(r->logs, &r->c->topology, UINT64_MAX));
+        TRY(stored_logs_refuse(r->logs, &r->c->topology, UINT64_MAX));
         return outcome_error(OUTCOME_DATA, "rehome raft restore FILE",
                              "no node of '%s' has a log that can be read", r->c->name);
     }
@@ -158,7 +158,7 @@ static int backup(struct rescue *r)
     }
 
     TRY(take(r, &complete));
-    TRY(kept_backup_save(&r->content, path));
+    TRY(stored_backup_save(&r->content, path));
     if (!complete) {
         outcome_progress(
             "the logs of a majority cannot be read, so the last changes may be missing");
@@ -250,12 +250,12 @@ static void tell_restored(const struct rescue *r, uint32_t dropped)
 static int refuse_unsaved(const struct rescue *r)
 {
     const struct topology *t = &r->c->topology;
-    if (kept_logs_complete(r->logs, t)) {
+    if (stored_logs_complete(r->logs, t)) {
         return OUTCOME_DONE;
     }
 
     const bool enough_reached = members_majority(members_to_keep(r), ~r->logs->unreached);
-    return kept_logs_refuse(r->logs, t, enough_reached ? r->logs->unreadable : UINT64_MAX);
+    return stored_logs_refuse(r->logs, t, enough_reached ? r->logs->unreadable : UINT64_MAX);
 }
 
 /* Save the registry that is replaced, unless an earlier try has saved and replaced it already. */
@@ -267,17 +267,17 @@ static int save_before(struct rescue *r)
         return OUTCOME_DONE;
     }
 
-    TRY(unfinished_read(r->c, UNFINISHED_RESTORE, key, r->before, sizeof r->before));
+    TRY(retry_note_read(r->c, RETRY_NOTE_RESTORE, key, r->before, sizeof r->before));
     if (r->before[0] != '\0' && backup_differences(&r->newest, &r->content) == 0) {
         return OUTCOME_DONE;
     }
 
-    if (!kept_logs_complete(r->logs, &r->c->topology)) {
+    if (!stored_logs_complete(r->logs, &r->c->topology)) {
         outcome_progress(
             "the logs of a majority cannot be read, so the undo may lack the last changes");
     }
-    TRY(kept_backup_save_before(r->c, &r->newest, r->before));
-    return unfinished_write(r->c, UNFINISHED_RESTORE, key, r->before);
+    TRY(stored_backup_save_before(r->c, &r->newest, r->before));
+    return retry_note_write(r->c, RETRY_NOTE_RESTORE, key, r->before);
 }
 
 static int restore(struct rescue *r)
@@ -306,7 +306,7 @@ static int restore(struct rescue *r)
 
     tell_restored(r, dropped);
     fflush(stdout);
-    unfinished_remove(r->c, UNFINISHED_RESTORE);
+    retry_note_remove(r->c, RETRY_NOTE_RESTORE);
     return OUTCOME_DONE;
 }
 
@@ -336,15 +336,15 @@ static int refuse_majority(const struct rescue *r)
 static int read_survivor(struct rescue *r)
 {
     const char *name = name_of(r, r->survivor);
-    struct kept_logs *own = NULL;
+    struct stored_logs *own = NULL;
     TRY(read_logs(r));
-    TRY(kept_logs_read_some(r->c, proc_set_of(r->survivor), &own));
+    TRY(stored_logs_read_some(r->c, proc_set_of(r->survivor), &own));
 
     int code = OUTCOME_DONE;
     if ((own->unreadable | own->unreached) != 0) {
-        code = kept_logs_refuse(own, &r->c->topology, UINT64_MAX);
+        code = stored_logs_refuse(own, &r->c->topology, UINT64_MAX);
     } else if (r->logs->read == 0 && (r->logs->unreadable | r->logs->unreached) != 0) {
-        code = kept_logs_refuse(r->logs, &r->c->topology, UINT64_MAX);
+        code = stored_logs_refuse(r->logs, &r->c->topology, UINT64_MAX);
     } else if (own->read == 0) {
         char next[MEMBERS_NAMES_LEN + 64] = "rehome raft restore FILE";
         if (r->logs->read != 0) {
@@ -357,10 +357,10 @@ static int read_survivor(struct rescue *r)
         code = outcome_error(OUTCOME_NO, "recover from a member", "%s is a spare, and gets no log",
                              name);
     } else {
-        code = kept_backup_extract(r->c, &own->newest, &r->content);
+        code = stored_backup_extract(r->c, &own->newest, &r->content);
     }
 
-    kept_logs_free(&own);
+    stored_logs_free(&own);
     return code;
 }
 
@@ -505,7 +505,7 @@ static int recover(struct rescue *r)
     }
     if (!is_running(r) &&
         members_majority(r->logs->newest.members, r->logs->read | r->logs->unreadable)) {
-        return kept_logs_refuse(r->logs, &r->c->topology, r->logs->unreadable);
+        return stored_logs_refuse(r->logs, &r->c->topology, r->logs->unreadable);
     }
     TRY(ask(r));
 
@@ -526,7 +526,7 @@ static int recover(struct rescue *r)
 int raft_rescue_recover(const struct options *o, const struct view *s, bool agreed)
 {
     struct proc_id survivor = {0};
-    TRY(look_node(s, o->args[1], &survivor));
+    TRY(cluster_view_node(s, o->args[1], &survivor));
 
     struct rescue *r = memory_new(1, sizeof *r);
     r->survivor = survivor;

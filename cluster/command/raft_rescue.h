@@ -3,7 +3,7 @@
 #ifndef CLUSTER_COMMAND_RAFT_RESCUE_H
 #define CLUSTER_COMMAND_RAFT_RESCUE_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 int raft_rescue_backup(const struct options *o, const struct view *s);
 int raft_rescue_restore(const struct options *o, const struct view *s);

@@ -78,7 +78,7 @@ static bool find_devices(struct view *s, char ret[WHAT_LEN])
         return false;
     }
 
-    look_homes(s, &homes);
+    cluster_view_homes(s, &homes);
     uint32_t n = cluster_status_away(&homes) - homes.away_busy;
     if (s->cluster.topology.policies.fallback == FALLBACK_MANUAL) {
         n = min(n, homes.unregistered); /* the others stay where they are */
@@ -96,7 +96,7 @@ static int64_t hopeful_until_us(const struct view *s)
     bool hinders = false;
     int64_t newest_us = 0;
 
-    look_faults(s, &all);
+    cluster_view_faults(s, &all);
     for (const struct fault *f = all.at; f < all.at + all.n; f++) {
         const enum fault_target target = fault_row(f->kind)->target;
         hinders = hinders || (target != FAULT_TARGET_PROCESS && target != FAULT_TARGET_SERVICE);
@@ -108,7 +108,7 @@ static int64_t hopeful_until_us(const struct view *s)
 
 static bool is_recovering(struct view *s, char ret_what[WHAT_LEN])
 {
-    survey_take(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
+    status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
     return find_process(s, ret_what) || find_devices(s, ret_what);
 }
 

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_COMMAND_RECOVERY_WAIT_H
 #define CLUSTER_COMMAND_RECOVERY_WAIT_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 #define RECOVERY_WAIT_S 15
 

@@ -3,7 +3,7 @@
 #include "cluster/command/call_records.h"
 #include "cluster/command/explain.h"
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/programs.h"
+#include "cluster/judge/recording/run_programs.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/web/live/replay_file.h"
@@ -81,7 +81,7 @@ static int choose_window(const struct recorded_run *run, const struct run_replay
 
 static bool is_users(const json_t *object, const char *key)
 {
-    return strncmp(json_text_at(object, key), PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) == 0;
+    return strncmp(json_text_at(object, key), RUN_PROGRAMS_CHECK, strlen(RUN_PROGRAMS_CHECK)) == 0;
 }
 
 /* The commands of --with and --judge, and their output, may hold a path or even a password. */
@@ -189,7 +189,8 @@ static int add_run(FILE *out, const char *folder, const json_t *verdict,
                    const struct run_replay_window *window, json_t *listed_or_null)
 {
     static struct view view;
-    outcome_need(look_open(NULL, &(struct options){.run = folder}, LOOK_NOTHING, &view));
+    outcome_need(
+        cluster_view_open(NULL, &(struct options){.run = folder}, CLUSTER_VIEW_NOTHING, &view));
 
     struct run_list_run *run = NULL;
     const enum err err = run_list_open(view.past->path, &run);
@@ -213,7 +214,7 @@ static int add_run(FILE *out, const char *folder, const json_t *verdict,
     json_decref(replay.verdict);
     json_decref(replay.calls);
     run_list_close(&run);
-    look_close(&view);
+    cluster_view_close(&view);
     return code;
 }
 

@@ -1,7 +1,7 @@
 #include "cluster/command/status_json.h"
 
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/breaking/ended.h"
+#include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/query/label.h"
@@ -117,12 +117,12 @@ static json_t *devices_json(const struct topology *t, const struct cluster_statu
 /* Empty for a recorded run: its list of faults covers the processes that ended. */
 json_t *status_json_gone(const struct view *s, const struct faults *faults)
 {
-    return s->past == NULL ? ended_json(&s->cluster, faults) : json_array();
+    return s->past == NULL ? unexpected_exits_json(&s->cluster, faults) : json_array();
 }
 
 json_t *status_json_dead_disks(const struct view *s)
 {
-    return s->past == NULL ? ended_disks_json(&s->cluster) : json_array();
+    return s->past == NULL ? unexpected_exits_disks_json(&s->cluster) : json_array();
 }
 
 static json_t *disk_json(const struct view *s)
@@ -146,7 +146,7 @@ json_t *status_json_all(const struct view *s, const struct cluster_status_homes 
     json_t *pgs = json_array();
     json_t *icms = json_array();
     json_t *others = json_array();
-    look_faults(s, &faults);
+    cluster_view_faults(s, &faults);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct topology_proc *p = &t->procs[i];

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_COMMAND_STATUS_JSON_H
 #define CLUSTER_COMMAND_STATUS_JSON_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
                         bool healthy, const char *why);

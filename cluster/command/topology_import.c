@@ -1,7 +1,7 @@
 #include "cluster/command/topology_import.h"
 
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "cluster/site/export_link.h"
 #include "cluster/site/export_tables.h"
 #include "cluster/site/import_again.h"
@@ -271,7 +271,7 @@ static bool contains(const json_t *array, const json_t *value)
 
 static void print_assumed(const struct result *r)
 {
-    json_t *known = assumed_parse(r->files.again ? r->again.file.text : "");
+    json_t *known = assumption_notes_parse(r->files.again ? r->again.file.text : "");
     const char *heading =
         r->files.again ? "\nNewly assumed:\n" : "\nAssumed, and marked in the file:\n";
 
@@ -357,7 +357,8 @@ static int write_result(struct result *r, bool as_json)
     TRY(import_files_write(&r->files, r->texts, &r->topology));
 
     const char *text = r->texts[IMPORT_FILE_TOPOLOGY];
-    r->assumed = assumed_parse_open(text != NULL ? text : r->again.file.text, &r->topology);
+    r->assumed =
+        assumption_notes_parse_open(text != NULL ? text : r->again.file.text, &r->topology);
     count_all(r);
 
     if (as_json) {

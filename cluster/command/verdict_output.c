@@ -1,4 +1,4 @@
-#include "cluster/command/verdicts.h"
+#include "cluster/command/verdict_output.h"
 
 #include "cluster/chaos/runner/scenario_run.h"
 #include "cluster/chaos/verdict/judge.h"
@@ -24,7 +24,7 @@ static const char *take_word(const char *text, char ret[NEAREST_LEN])
     return text[length] == ',' ? text + length + 1 : text + length;
 }
 
-json_t *verdicts_bounds(const char *text_or_null)
+json_t *verdict_output_bounds(const char *text_or_null)
 {
     if (text_or_null == NULL) {
         return NULL;
@@ -58,7 +58,7 @@ json_t *verdicts_bounds(const char *text_or_null)
     return bounds;
 }
 
-uint32_t verdicts_kinds(const char *text, const char *example)
+uint32_t verdict_output_kinds(const char *text, const char *example)
 {
 #define WORD(name, word, ...) ", " #word
     static const char known[] = FAULT_MAP(WORD);
@@ -87,15 +87,16 @@ static uint64_t seed_of(const char *text, char **end)
     return text[0] >= '0' && text[0] <= '9' ? v : UINT64_MAX;
 }
 
-uint64_t verdicts_seeds(const char *text, const char *example, uint64_t *ret_first)
+uint64_t verdict_output_seeds(const char *text, const char *example, uint64_t *ret_first)
 {
     char *end = NULL;
     const uint64_t first = seed_of(text, &end);
     const uint64_t last = strncmp(end, "..", 2) == 0 ? seed_of(end + 2, &end) : first;
-    if (last == UINT64_MAX || *end != '\0' || last < first || last - first >= VERDICTS_SEEDS_MAX) {
+    if (last == UINT64_MAX || *end != '\0' || last < first ||
+        last - first >= VERDICT_OUTPUT_SEEDS_MAX) {
         exit(outcome_error(OUTCOME_USAGE, example,
                            "--seeds takes A..B with A up to B, at most %d of them",
-                           VERDICTS_SEEDS_MAX));
+                           VERDICT_OUTPUT_SEEDS_MAX));
     }
 
     *ret_first = first;
@@ -106,7 +107,7 @@ static const struct junit no_verdict = {.unfinished =
                                             "rehome ended without a verdict: it was interrupted or "
                                             "could not run. Its output says why."};
 
-void verdicts_withdraw(const char *folder_or_null, const char *junit_or_null)
+void verdict_output_withdraw(const char *folder_or_null, const char *junit_or_null)
 {
     struct stat st;
     if (folder_or_null != NULL && folder_or_null[0] != '\0') {
@@ -130,7 +131,7 @@ static int make_report_folder(const char *folder_or_null)
     return workdir_make_output(folder_or_null);
 }
 
-void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
+void verdict_output_prepare(const char *folder_or_null, const char *junit_or_null)
 {
     char path[PATH_MAX], why[PATH_MAX];
     outcome_capture(why, sizeof why);
@@ -152,8 +153,8 @@ void verdicts_prepare(const char *folder_or_null, const char *junit_or_null)
     }
 }
 
-int verdicts_print(const struct options *o, struct judge_print_form form, json_t *verdict_or_null,
-                   const char *junit_or_null, int code)
+int verdict_output_print(const struct options *o, struct judge_print_form form,
+                         json_t *verdict_or_null, const char *junit_or_null, int code)
 {
     if (verdict_or_null == NULL) {
         return code;

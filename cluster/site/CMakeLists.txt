@@ -1,6 +1,6 @@
 rehome_library(site
     SOURCES
-        assumed.c
+        assumption_notes.c
         bundle.c
         cdr.c
         cdr_calls.c
@@ -36,7 +36,7 @@ rehome_library(site
     USES terminal runtime config recording
     PACKAGES archive z)
 
-rehome_test(assumed USES site)
+rehome_test(assumption_notes USES site)
 rehome_test(bundle USES site)
 rehome_test(cdr USES site)
 rehome_bench(cdr USES site)

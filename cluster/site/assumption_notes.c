@@ -1,6 +1,6 @@
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/guess.h"
 #include "node/base/utf8.h"
 
@@ -20,7 +20,7 @@ static bool is_unsafe(uint32_t code)
            code == 0xfffe || code == 0xffff;
 }
 
-void assumed_clean(char *text)
+void assumption_notes_clean(char *text)
 {
     char *to = text;
     while (*text != '\0') {
@@ -42,10 +42,10 @@ void assumed_clean(char *text)
     *to = '\0';
 }
 
-void assumed_write(FILE *f, const char *sentence)
+void assumption_notes_write(FILE *f, const char *sentence)
 {
     char *text = memory_string(sentence);
-    assumed_clean(text);
+    assumption_notes_clean(text);
 
     size_t column = strlen(FIRST_LINE);
     char *rest = NULL;
@@ -102,16 +102,16 @@ static void add_sentence(json_t *sentences, const char *words)
     for (; words != NULL; words = after(NEXT_LINE, next_line(words))) {
         put_words(f, words);
     }
-    memory_end(f);
+    memory_text_end(f);
 
-    assumed_clean(text);
+    assumption_notes_clean(text);
     if (text[0] != '\0') {
         json_array_append_new(sentences, json_string(text));
     }
     free(text);
 }
 
-json_t *assumed_parse(const char *text)
+json_t *assumption_notes_parse(const char *text)
 {
     if (strncmp(text, UTF8_MARK, strlen(UTF8_MARK)) == 0) {
         text += strlen(UTF8_MARK);
@@ -131,9 +131,9 @@ json_t *assumed_parse(const char *text)
 static bool is_answered(const char *sentence, uint32_t guessed)
 {
     static const char *const signs[GUESSES] = {
-        [GUESS_ROLE] = ASSUMED_ROLE,     [GUESS_CTIMANAGER] = ASSUMED_CTIMANAGER,
-        [GUESS_PLACES] = ASSUMED_PLACES, [GUESS_GATEWAYS] = ASSUMED_GATEWAYS,
-        [GUESS_AGENTS] = ASSUMED_AGENTS, [GUESS_TRAFFIC] = ASSUMED_TRAFFIC};
+        [GUESS_ROLE] = ASSUMPTION_NOTES_ROLE,     [GUESS_CTIMANAGER] = ASSUMPTION_NOTES_CTIMANAGER,
+        [GUESS_PLACES] = ASSUMPTION_NOTES_PLACES, [GUESS_GATEWAYS] = ASSUMPTION_NOTES_GATEWAYS,
+        [GUESS_AGENTS] = ASSUMPTION_NOTES_AGENTS, [GUESS_TRAFFIC] = ASSUMPTION_NOTES_TRAFFIC};
 
     for (enum guess guess = 0; guess < GUESSES; guess++) {
         if (signs[guess] != NULL && strstr(sentence, signs[guess]) != NULL) {
@@ -143,10 +143,10 @@ static bool is_answered(const char *sentence, uint32_t guessed)
     return false;
 }
 
-json_t *assumed_parse_open(const char *text, const struct topology *t)
+json_t *assumption_notes_parse_open(const char *text, const struct topology *t)
 {
-    json_t *sentences = assumed_parse(text);
-    if (strstr(text, ASSUMED_HEAD) == NULL) {
+    json_t *sentences = assumption_notes_parse(text);
+    if (strstr(text, ASSUMPTION_NOTES_HEAD) == NULL) {
         return sentences;
     }
 
@@ -177,7 +177,7 @@ static char *read_all(const char *path, size_t *ret_length)
         fclose(file);
     }
 
-    memory_end(copy);
+    memory_text_end(copy);
     return bytes;
 }
 
@@ -196,7 +196,7 @@ static char *from_utf16(char *bytes, size_t length)
     return text;
 }
 
-json_t *assumed_read(const char *path, const struct topology *t)
+json_t *assumption_notes_read(const char *path, const struct topology *t)
 {
     size_t length = 0;
     char *text = read_all(path, &length);
@@ -206,7 +206,7 @@ json_t *assumed_read(const char *path, const struct topology *t)
         free(bytes);
     }
 
-    json_t *sentences = assumed_parse_open(text, t);
+    json_t *sentences = assumption_notes_parse_open(text, t);
     free(text);
     return sentences;
 }

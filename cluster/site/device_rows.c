@@ -1,6 +1,6 @@
 #include "cluster/site/device_rows.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/number.h"
 #include "node/base/topology.h"
 
@@ -140,6 +140,6 @@ char *device_rows_text(const json_t *rows, json_t *headings)
     for (size_t i = 0; i < json_array_size(rows); i++) {
         write_row(f, json_array_get(rows, i), headings);
     }
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }

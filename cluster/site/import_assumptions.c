@@ -1,6 +1,6 @@
 #include "cluster/site/import_assumptions.h"
 
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "cluster/site/import_where.h"
 #include "node/base/guess.h"
 #include "node/base/memory.h"
@@ -24,7 +24,7 @@ __attribute__((format(printf, 3, 4))) static void assume(FILE *f, bool applies, 
     memory_need(vasprintf(&sentence, format, args) >= 0);
     va_end(args);
 
-    assumed_write(f, sentence);
+    assumption_notes_write(f, sentence);
     free(sentence);
 }
 
@@ -55,7 +55,8 @@ static void assume_places(FILE *f, const struct import_plan *p)
 
 static void assume_nodes(FILE *f, const struct import_plan *p)
 {
-    assume(f, p->answers->assumed[IMPORT_PUBLISHER], "%s" ASSUMED_ROLE, p->site.procs[0].name);
+    assume(f, p->answers->assumed[IMPORT_PUBLISHER], "%s" ASSUMPTION_NOTES_ROLE,
+           p->site.procs[0].name);
     assume(f, p->pairs_n == 0, "A server runs CallManager only if a group names it.");
     assume(f, p->pairs_n > 0,
            "A server runs CallManager and CTI Manager if a group or a PG side names it, and "
@@ -64,7 +65,7 @@ static void assume_nodes(FILE *f, const struct import_plan *p)
            "%u %s left out for lack of a CallManager, as IM and Presence has none.",
            COUNTED(p->tally.other_servers, "server is", "servers are"));
     assume(f, guess_has(p->site.guessed, GUESS_PLACES),
-           ASSUMED_PLACES " Write its place, or import again with --places.");
+           ASSUMPTION_NOTES_PLACES " Write its place, or import again with --places.");
     assume_places(f, p);
     assume(f, true, "A server without a `capacity` can carry any number of phones.");
 }
@@ -81,7 +82,7 @@ static void assume_no_pg(FILE *f, const struct import_plan *p)
 static void assume_pair(FILE *f, const struct import_plan *p, const struct import_pair *pair)
 {
     assume(f, p->answers->assumed[IMPORT_CTIMANAGERS],
-           "%s uses the CTI Manager of %s, and %s that of %s. " ASSUMED_CTIMANAGER
+           "%s uses the CTI Manager of %s, and %s that of %s. " ASSUMPTION_NOTES_CTIMANAGER
            " stop the contact centre. Peripheral Gateway Setup has it in the field Service "
            "of the PIM, on each side.",
            pair->sides[0], pair->ctimanagers[0], pair->sides[1], pair->ctimanagers[1]);
@@ -127,7 +128,7 @@ static void assume_pgs(FILE *f, const struct import_plan *p)
            "and those of a PG form one skill group.",
            p->agents_n);
     assume(f, p->tally.seats > 0,
-           "%u %s" ASSUMED_AGENTS "%s, as with Extension Mobility. "
+           "%u %s" ASSUMPTION_NOTES_AGENTS "%s, as with Extension Mobility. "
            "Correct the columns agent, skill and pair of the devices.",
            COUNTED(p->tally.seats, "agent's phone is", "agents' phones are"),
            plural_of(p->tally.seats, "it", "them"));
@@ -151,7 +152,7 @@ static void assume_callers(FILE *f, const struct import_plan *p)
            COUNTED(n, "trunk or gateway brings", "trunks or gateways bring"), source,
            plural_of(n, "is", "are"), p->anonymous ? "" : others);
     assume(f, import_where_callers_guessed(a) && p->gateways.n > 0 && !p->tally.made_up_gateway,
-           ASSUMED_GATEWAYS " To say which do, import again with --callers or --cdr.");
+           ASSUMPTION_NOTES_GATEWAYS " To say which do, import again with --callers or --cdr.");
 }
 
 static void assume_gateways(FILE *f, const struct import_plan *p)
@@ -267,8 +268,8 @@ static void assume_traffic(FILE *f, const struct import_plan *p)
     const struct import_traffic *calls = &p->answers->traffic;
     if (calls->sentence[0] == '\0') {
         assume(f, true,
-               ASSUMED_TRAFFIC " so counts of calls are not those of the site. "
-                               "Import with --cdr for its busy hour.");
+               ASSUMPTION_NOTES_TRAFFIC " so counts of calls are not those of the site. "
+                                        "Import with --cdr for its busy hour.");
         return;
     }
 
@@ -283,7 +284,7 @@ static void assume_traffic(FILE *f, const struct import_plan *p)
 static void write_head(FILE *f, const struct import_plan *p)
 {
     fputs(
-        ASSUMED_HEAD
+        ASSUMPTION_NOTES_HEAD
         " what the export does not show:\n"
         "# correct the file, and delete the word. Until then, `rehome impact` bases no finding on "
         "it.\n"

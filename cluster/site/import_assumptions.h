@@ -10,7 +10,8 @@
     "Center Enterprise, so only its results for phones, gateways and Unified CM hold for this " \
     "site"
 
-/* Write the comments (assumed.h) before one part of the file. `plan` is a struct import_plan. */
+/* Write the comments (assumption_notes.h) before one part of the file. `plan` is a struct
+ * import_plan. */
 void import_assumptions_write(FILE *f, enum site_file_part part, const void *plan);
 
 #endif

@@ -1,6 +1,6 @@
 #include "cluster/site/import_files.h"
 
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "cluster/terminal/outcome.h"
 #include "node/base/memory.h"
 #include "node/config/topology_file.h"
@@ -54,7 +54,7 @@ static int check_folder(const struct import_files *files)
 static bool is_text(const char *name)
 {
     char *clean = memory_string(name);
-    assumed_clean(clean);
+    assumption_notes_clean(clean);
     const bool same = strcmp(clean, name) == 0;
     free(clean);
     return same;

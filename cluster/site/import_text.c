@@ -3,7 +3,7 @@
 #include "cluster/site/device_rows.h"
 #include "cluster/site/import_assumptions.h"
 #include "cluster/site/site_model.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 char *import_text_topology(const struct import_plan *p, const char *devices_name)
 {
@@ -18,7 +18,7 @@ char *import_text_topology(const struct import_plan *p, const char *devices_name
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     site_file_write(f, &file);
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }
 
@@ -89,6 +89,6 @@ char *import_text_devices(const struct import_plan *p)
         end_row(f, p, &p->phones.at[i]);
     }
 
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }

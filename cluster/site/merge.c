@@ -3,7 +3,7 @@
 #include "cluster/site/device_rows.h"
 #include "cluster/site/name_index.h"
 #include "cluster/site/yaml_edit.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #define GUESSED   "guessed"
 #define NEXT_LINE "#   " /* of a comment */
@@ -34,7 +34,7 @@ static json_t *line_of(json_t *value)
     if (value != NULL) {
         yaml_edit_put(f, value);
     }
-    memory_end(f);
+    memory_text_end(f);
 
     json_t *line = json_string(text);
     free(text);
@@ -308,7 +308,7 @@ char *merge_comments(const char *base, const char *mine, const char *fresh)
             fprintf(f, "%s\n", piece);
         }
     }
-    memory_end(f);
+    memory_text_end(f);
 
     json_decref(t.base);
     json_decref(t.mine);

@@ -1,6 +1,6 @@
 #include "cluster/site/site_export.h"
 
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "node/base/memory.h"
 
 #include <inttypes.h>
@@ -49,7 +49,7 @@ const struct export_facts *site_export_facts(enum export_kind kind)
 const char *site_export_clean(const char *cell, char ret[EXPORT_TEXT_LEN])
 {
     snprintf(ret, EXPORT_TEXT_LEN, "%s", strcmp(cell, "NULL") == 0 ? "" : cell);
-    assumed_clean(ret);
+    assumption_notes_clean(ret);
     return ret;
 }
 

@@ -1,6 +1,6 @@
 #include "cluster/site/topology_text.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/directory.h"
 #include "node/base/guess.h"
@@ -485,6 +485,6 @@ char *topology_text_of(const struct topology *t)
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     topology_text_write(f, t);
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }

@@ -1,7 +1,7 @@
 #include "cluster/site/yaml_edit.h"
 
 #include "cluster/site/topology_text.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"
 
@@ -320,7 +320,7 @@ char *yaml_edit_apply(struct yaml_file *file, json_t *wanted)
     json_t *had = yaml_edit_tree(file);
     edit(&e, NULL, yaml_document_get_root_node(&file->document), had, wanted);
     fputs(e.done, e.out);
-    memory_end(e.out);
+    memory_text_end(e.out);
     json_decref(had);
     free(e.lines);
 

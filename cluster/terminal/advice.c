@@ -1,6 +1,6 @@
 #include "cluster/terminal/advice.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/utf8.h"
 
@@ -220,7 +220,7 @@ bool advice_add(char *command, size_t size, const char *word)
     } else {
         quote(word, out);
     }
-    memory_end(out);
+    memory_text_end(out);
 
     size_t used = strlen(command);
     bool fits = used + 1 + len < size;

@@ -1,7 +1,7 @@
 #include "cluster/terminal/outcome.h"
 
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/wrap.h"
 #include "node/base/nearest.h"
 
@@ -34,7 +34,7 @@ __attribute__((format(printf, 2, 0))) static void put_line(const char *before, c
     FILE *out = memory_text(&text, &size);
     fputs(before, out);
     vfprintf(out, format, args);
-    memory_end(out);
+    memory_text_end(out);
 
     wrap_line(stderr, text);
     free(text);

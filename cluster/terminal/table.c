@@ -1,6 +1,6 @@
 #include "cluster/terminal/table.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/wrap.h"
 #include "node/base/err.h"
@@ -160,7 +160,7 @@ static void wrap_column(const struct table *t, size_t column, int width)
         size_t size = 0;
         FILE *out = memory_text(&text, &size);
         wrap_put_within(out, text_at(t, i, column), width, 0, 0);
-        memory_end(out);
+        memory_text_end(out);
         text[size - 1] = '\0'; /* drop the final newline */
         memory_need(scols_line_refer_data(scols_table_get_line(t->scols, i), column, text) == 0);
     }

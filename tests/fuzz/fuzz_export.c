@@ -1,6 +1,6 @@
 /* Fuzzes the import of Unified CM's export (tests/unit/support/export_text.h has the form of the
  * input). An export is refused with a reason, or gives a topology that loads. */
-#include "cluster/site/assumed.h"
+#include "cluster/site/assumption_notes.h"
 #include "node/base/memory.h"
 #include "tests/fuzz/tape.h"
 #include "tests/unit/support/export_text.h"
@@ -10,7 +10,7 @@ static void parse_comments(const uint8_t *data, size_t size)
 {
     char *text = memory_new(size + 1, 1);
     memcpy(text, data, size);
-    json_decref(assumed_parse(text));
+    json_decref(assumption_notes_parse(text));
     free(text);
 }
 

@@ -8,7 +8,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_file.h"
-#include "cluster/judge/recording/carried.h"
+#include "cluster/judge/recording/carried_events.h"
 #include "cluster/judge/recording/judged.h"
 #include "cluster/judge/recording/save.h"
 #include "cluster/judge/recording/trimmed_findings.h"
@@ -236,7 +236,7 @@ static void trim_hour(struct week *w, const struct history *h)
         *e = h->events[i];
         e->wall_us = SIM_CLOCK_WALL_US + e->at.us; /* as save_part dates the others */
     }
-    t->carried_n = carried_choose(t->carried, t->carried_n);
+    t->carried_n = carried_events_choose(t->carried, t->carried_n);
     t->carried = memory_more(t->carried, t->carried_n, sizeof *t->carried);
 
     sim_world_forget(w->world, t->cut_us);

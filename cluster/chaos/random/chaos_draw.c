@@ -6,7 +6,7 @@
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/sim/sim_topology.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"

@@ -5,7 +5,7 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/cut_parts.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"

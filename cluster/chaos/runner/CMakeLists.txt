@@ -4,7 +4,7 @@ rehome_library(runner
         fault_aim.c
         fault_lines.c
         link_delay.c
-        moment.c
+        fault_moment.c
         nemesis.c
         policies.c
         pool.c

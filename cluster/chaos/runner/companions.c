@@ -174,8 +174,8 @@ int companions_check_started(struct companions *c)
     }
 
     stop_all(c);
-    (void)programs_at(c->results, "with", nth, &p);
-    const char *last = programs_last_line(&p);
+    (void)run_programs_at(c->results, "with", nth, &p);
+    const char *last = run_programs_last_line(&p);
     return outcome_error(
         OUTCOME_USAGE, "correct the command of --with, and repeat the run",
         "the run is stopped, because your program `%s` could not be started (exit %d)%s%s",
@@ -197,7 +197,7 @@ static int run_judge(struct companions *c, uint32_t nth)
     struct user_program *judge = NULL;
     const int64_t until_us = tick_now_us() + COMPANIONS_JUDGE_MS * INT64_C(1000);
     if (!c->quiet) {
-        outcome_progress("judging: " PROGRAMS_CHECK "%u", nth + 1);
+        outcome_progress("judging: " RUN_PROGRAMS_CHECK "%u", nth + 1);
     }
     TRY(start_one(c, c->options->judge[nth], OPTIONS_LIST_MAX + nth, &judge));
 

@@ -5,7 +5,7 @@
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 
 #include <string.h>

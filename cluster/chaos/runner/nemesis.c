@@ -2,12 +2,12 @@
 
 #include "cluster/chaos/runner/fault_aim.h"
 #include "cluster/chaos/runner/fault_lines.h"
-#include "cluster/chaos/runner/moment.h"
+#include "cluster/chaos/runner/fault_moment.h"
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/judge/figures/fault_words.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 
@@ -32,7 +32,7 @@ struct nemesis {
     uint32_t first;   /* that is neither */
     int64_t end_us;   /* of an exact step */
     bool aims;        /* some fault has `upon` */
-    struct moment_finder moments;
+    struct fault_moment_finder moments;
     struct proc_id *subjects; /* of each fault: where its moment has come; none: it has not */
     struct wait *waits;       /* of each fault */
     char why[CLUSTER_STATUS_WHY_LEN]; /* of the last error */
@@ -86,7 +86,7 @@ static void take_event(void *context, const struct event *e, const char *line)
     struct nemesis *n = context;
     fault_lines_take(&n->ticker, e);
 
-    const struct moment m = moment_find(&n->moments, e);
+    const struct fault_moment m = fault_moment_find(&n->moments, e);
     const struct scenario *s = n->st->scenario;
     for (uint32_t i = n->first; m.kind != SCENARIO_MOMENT_NONE && i < s->faults_count; i++) {
         if (s->faults[i].upon == m.kind && awaits_moment(n, i) && e->at.us >= due_us(n, i)) {

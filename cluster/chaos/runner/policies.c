@@ -2,9 +2,9 @@
 
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/lab/host/out_file.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
-#include "cluster/web/page/against.h"
+#include "cluster/web/page/comparison.h"
 
 #include <limits.h>
 #include <stdlib.h>
@@ -110,8 +110,8 @@ static int write_opened(const struct opened runs[PARTITION_COUNT], const char *p
     }
 
     struct out_file page;
-    against_write(out_file_begin(&page),
-                  (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
+    comparison_write(out_file_begin(&page),
+                     (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
     return out_file_end(&page, path);
 }
 

@@ -1,6 +1,6 @@
 #include "cluster/chaos/runner/pool.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/err.h"
 #include "node/base/minmax.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/operator/membership.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/config.h"
 #include "node/base/minmax.h"
@@ -43,7 +43,7 @@ static void pass_until(void *context, int64_t at_us)
 static void survey(void *context, struct cluster_status *ret)
 {
     const struct scenario_live *live = context;
-    survey_take(live->client, live->cluster, SURVEY_MS, ret);
+    status_poll_run(live->client, live->cluster, SURVEY_MS, ret);
 }
 
 static struct fault fault_of(const struct cluster *cluster, const struct scenario_fault *f)

@@ -14,7 +14,7 @@
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/fault/network.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/privileges.h"
@@ -25,7 +25,7 @@
 #include "cluster/lab/operator/membership.h"
 #include "cluster/site/topology_text.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
@@ -382,10 +382,10 @@ static int end(struct run *r)
 static const char *site_of(const struct run *r)
 {
     static struct topology as_written;
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     const struct scenario_run_options *o = r->options;
     const char *topology = topology_of(r);
-    bool known = !o->here && delivered_find("topologies", topology, path, sizeof path) &&
+    bool known = !o->here && bundled_files_find("topologies", topology, path, sizeof path) &&
                  topology_file_load(path, NULL, &as_written) == ERR_OK;
     return known ? as_written.name : NULL;
 }

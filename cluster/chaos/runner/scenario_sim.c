@@ -14,7 +14,7 @@
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_world.h"
 #include "cluster/site/topology_notes.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -180,7 +180,7 @@ static void survey(void *context, struct cluster_status *ret)
     operator_ask(s->client, asks, n, SURVEY_MS);
     for (uint32_t i = 0; i < n; i++) {
         if (asks[i].err == ERR_OK) {
-            survey_answer(&ret->procs[asks[i].to.v - 1], &asks[i].answer);
+            status_poll_answer(&ret->procs[asks[i].to.v - 1], &asks[i].answer);
         }
     }
     cluster_status_total(t, ret);

@@ -7,7 +7,7 @@
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
@@ -60,7 +60,7 @@ static bool is_member(const struct scenario_step_state *st, uint32_t i)
 
 static bool homes_of(struct scenario_step_state *st, struct cluster_status_homes *ret)
 {
-    enum err err = survey_homes(st->client, st->cluster, st->cluster_status, ret);
+    enum err err = status_poll_homes(st->client, st->cluster, st->cluster_status, ret);
     return err == ERR_OK || missing(st, "no node reports where the devices are");
 }
 
@@ -81,7 +81,7 @@ static uint32_t agents_who_could_log_in(struct scenario_step_state *st)
         struct msg_op_agent *rows = NULL;
         uint32_t n = 0;
         if (t->procs[id.v - 1].kind != PROC_FLEET ||
-            survey_agents(st->client, id, &rows, &n) != ERR_OK) {
+            status_poll_agents(st->client, id, &rows, &n) != ERR_OK) {
             continue;
         }
 
@@ -132,7 +132,8 @@ static struct legs count_legs(struct scenario_step_state *st)
         struct msg_op_call *rows = NULL;
         uint32_t n = 0;
         if (t->procs[i].kind != PROC_FLEET ||
-            survey_calls(st->client, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) != ERR_OK) {
+            status_poll_calls(st->client, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) !=
+                ERR_OK) {
             continue;
         }
 
@@ -583,7 +584,7 @@ static bool has_sip_phones(struct scenario_step_state *st)
 {
     struct cluster_status_homes h;
     if (st->cluster->topology.sip_n == 0 ||
-        survey_homes(st->client, st->cluster, st->cluster_status, &h) != ERR_OK ||
+        status_poll_homes(st->client, st->cluster, st->cluster_status, &h) != ERR_OK ||
         h.sip_registered == 0) {
         return false;
     }

@@ -7,7 +7,7 @@
 #include "cluster/chaos/scenario/scenario.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 #include "cluster/lab/operator/tail.h"
 
 #define SCENARIO_FAULTS_MAX 16 /* at a time */

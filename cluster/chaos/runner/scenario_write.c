@@ -1,6 +1,6 @@
 #include "cluster/chaos/runner/scenario_write.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #include <stdio.h>
 #include <stdlib.h>

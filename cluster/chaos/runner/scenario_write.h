@@ -3,7 +3,7 @@
 #define CLUSTER_CHAOS_RUNNER_SCENARIO_WRITE_H
 
 #include "cluster/chaos/scenario/scenario.h"
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 /* The forward of the last phone, which a trial write of user data sets again. It is empty in a new
  * cluster. */

@@ -1,7 +1,7 @@
 rehome_library(scenario
     SOURCES
         all_nodes.c
-        promised.c
+        bundled_promises.c
         scenario.c
         scenario_checks.c
         scenario_entries.c

@@ -1,7 +1,7 @@
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 
 #include "cluster/chaos/scenario/scenario_file.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -14,10 +14,10 @@ static size_t scenarios_n;
 
 static void read_folder(const char *kind)
 {
-    struct delivered files;
-    delivered_list_own(kind, &files);
+    struct bundled_files files;
+    bundled_files_list_own(kind, &files);
     for (uint32_t i = 0; i < files.n && scenarios_n < KEPT_MAX; i++) {
-        char path[DELIVERED_PATH_MAX + NAME_LEN + 8];
+        char path[BUNDLED_FILES_PATH_MAX + NAME_LEN + 8];
         snprintf(path, sizeof path, "%s/%s.yaml", files.folder, files.names[i]);
         /* Skip an invalid file silently; the command that plays it reports the errors. */
         if (scenario_file_load(path, NULL, &scenarios[scenarios_n]) == ERR_OK) {
@@ -36,7 +36,7 @@ static void read_all(void)
     }
 }
 
-const struct promise *promised_nth(size_t nth, const char **ret_scenario)
+const struct promise *bundled_promises_nth(size_t nth, const char **ret_scenario)
 {
     read_all();
     for (size_t i = 0; i < scenarios_n; i++) {
@@ -49,7 +49,7 @@ const struct promise *promised_nth(size_t nth, const char **ret_scenario)
     return NULL;
 }
 
-size_t promised_by(const char *scenario, struct promise ret[PROMISES_MAX])
+size_t bundled_promises_of(const char *scenario, struct promise ret[PROMISES_MAX])
 {
     read_all();
     for (size_t i = 0; i < scenarios_n; i++) {

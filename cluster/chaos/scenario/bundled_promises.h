@@ -1,15 +1,15 @@
-/* promised: the promises of the scenarios delivered with this program.
+/* bundled_promises: the promises of the scenarios delivered with this program.
  *
  * Older releases kept promises in the program, by scenario name, rather than in the files. Runs and
  * files without promises of their own are still judged by name. */
-#ifndef CLUSTER_CHAOS_SCENARIO_PROMISED_H
-#define CLUSTER_CHAOS_SCENARIO_PROMISED_H
+#ifndef CLUSTER_CHAOS_SCENARIO_BUNDLED_PROMISES_H
+#define CLUSTER_CHAOS_SCENARIO_BUNDLED_PROMISES_H
 
 #include "cluster/judge/check/promise/promise.h"
 
 /* The nth promise over all scenarios, and the name of its scenario; NULL past the last one. */
-const struct promise *promised_nth(size_t nth, const char **ret_scenario);
+const struct promise *bundled_promises_nth(size_t nth, const char **ret_scenario);
 /* Copy the promises of a scenario and return their number; 0 if it is not a delivered one. */
-size_t promised_by(const char *scenario, struct promise ret[PROMISES_MAX]);
+size_t bundled_promises_of(const char *scenario, struct promise ret[PROMISES_MAX]);
 
 #endif

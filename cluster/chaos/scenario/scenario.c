@@ -1,16 +1,16 @@
 #include "cluster/chaos/scenario/scenario.h"
 
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_fit.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/sim/sim_topology.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
@@ -39,7 +39,7 @@ static void add_promises(struct scenario *s)
         return;
     }
 
-    size_t n = promised_by(s->name, promises);
+    size_t n = bundled_promises_of(s->name, promises);
     if (n > 0) {
         s->promises = memory_new(n, sizeof promises[0]);
         memcpy(s->promises, promises, n * sizeof promises[0]);
@@ -77,21 +77,21 @@ static bool add_file(struct scenario_all *all, const char *path, FILE *complaint
 /* Load the delivered files of a kind. Returns how many there are, valid or not. */
 static uint32_t load_all(const char *kind, struct scenario_all *ret)
 {
-    struct delivered files;
+    struct bundled_files files;
     size_t length = 0;
     bool refused = false;
     memset(ret, 0, sizeof *ret);
-    delivered_list(kind, &files);
+    bundled_files_list(kind, &files);
 
     FILE *complaints = memory_text(&ret->complaints, &length);
     for (uint32_t i = 0; i < files.n; i++) {
-        char path[DELIVERED_PATH_MAX];
-        if (delivered_path(kind, files.names[i], path, sizeof path) &&
+        char path[BUNDLED_FILES_PATH_MAX];
+        if (bundled_files_path(kind, files.names[i], path, sizeof path) &&
             !add_file(ret, path, complaints)) {
             refused = true;
         }
     }
-    memory_end(complaints);
+    memory_text_end(complaints);
 
     if (!refused) {
         free(ret->complaints);
@@ -137,9 +137,9 @@ int scenario_refused(const struct scenario_all *all)
 
 static int find(const struct scenario_all *all, const char *word, const struct scenario **ret)
 {
-    struct delivered lessons;
+    struct bundled_files lessons;
     struct nearest near = nearest_to(word);
-    delivered_offer("lessons", &lessons, &near);
+    bundled_files_offer("lessons", &lessons, &near);
 
     for (uint32_t i = 0; i < all->n; i++) {
         char number[16];
@@ -161,18 +161,18 @@ static int find(const struct scenario_all *all, const char *word, const struct s
 
 int scenario_open(const char *word, struct scenario_all *all, const struct scenario **ret)
 {
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     const char *dot = strrchr(word, '.');
     memset(all, 0, sizeof *all);
     const bool is_name = strchr(word, '/') == NULL && (dot == NULL || strcmp(dot, ".yaml") != 0);
-    const bool is_lesson = is_name && !delivered_path("scenarios", word, path, sizeof path) &&
-                           delivered_path("lessons", word, path, sizeof path);
+    const bool is_lesson = is_name && !bundled_files_path("scenarios", word, path, sizeof path) &&
+                           bundled_files_path("lessons", word, path, sizeof path);
     if (is_name && !is_lesson) {
         TRY(scenario_load(all)); /* the caller frees `all` */
         return find(all, word, ret);
     }
 
-    if (!is_lesson && !delivered_find("scenarios", word, path, sizeof path)) {
+    if (!is_lesson && !bundled_files_find("scenarios", word, path, sizeof path)) {
         return outcome_error(OUTCOME_USAGE, "rehome scenario list",
                              "there is no scenario file '%s'", word);
     }
@@ -185,14 +185,14 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
 
 int scenario_open_elsewhere(const char *word, struct scenario_all *all, const struct scenario **ret)
 {
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     const bool is_lesson =
-        strchr(word, '.') == NULL && !delivered_path("scenarios", word, path, sizeof path);
+        strchr(word, '.') == NULL && !bundled_files_path("scenarios", word, path, sizeof path);
 
     /* A user's own lesson of that name, in REHOME_SHARE, has no other form beside it. */
-    char lesson[DELIVERED_PATH_MAX];
-    if (is_lesson && delivered_path("lessons", word, lesson, sizeof lesson) &&
-        delivered_path("lessons/portable", word, path, sizeof path) &&
+    char lesson[BUNDLED_FILES_PATH_MAX];
+    if (is_lesson && bundled_files_path("lessons", word, lesson, sizeof lesson) &&
+        bundled_files_path("lessons/portable", word, path, sizeof path) &&
         strncmp(lesson, path, (size_t)(strrchr(lesson, '/') - lesson)) == 0) {
         return scenario_open(path, all, ret);
     }
@@ -241,7 +241,7 @@ static bool load_for(const struct scenario *s, const char *path, FILE *complaint
 /* Load a topology, given its file or the name of a delivered one. */
 static int load_site(const struct scenario *s, const char *name, struct topology *ret)
 {
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     TRY(cluster_run_topology(name, path, sizeof path));
     return load_for(s, path, stderr, ret) ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
@@ -299,10 +299,11 @@ int scenario_suits_file(const struct scenario *s, const char *topology)
 
 bool scenario_applies(const struct scenario *s, const char *topology, char why[SCENARIO_TEXT_LEN])
 {
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     struct topology *t = memory_new(1, sizeof *t);
     why[0] = '\0';
-    if (delivered_find("topologies", topology, path, sizeof path) && load_for(s, path, NULL, t)) {
+    if (bundled_files_find("topologies", topology, path, sizeof path) &&
+        load_for(s, path, NULL, t)) {
         const char *lack = scenario_needs_lack(s, t);
         if (lack != NULL) {
             snprintf(why, SCENARIO_TEXT_LEN, "%s", lack);

@@ -220,7 +220,7 @@ static inline bool scenario_is_action(const struct scenario_step *step)
 /* The bugs that a scenario can plant in a simulation. */
 enum scenario_bug { SCENARIO_BUG_NONE, SCENARIO_BUG_COUNTS_OLD_TERMS };
 
-/* What a fault can be aimed at (cluster/chaos/runner/moment.h). */
+/* What a fault can be aimed at (cluster/chaos/runner/fault_moment.h). */
 enum scenario_moment {
     SCENARIO_MOMENT_NONE,
     SCENARIO_MOMENT_VOTE,

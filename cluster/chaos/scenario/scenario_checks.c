@@ -1,6 +1,6 @@
 #include "cluster/chaos/scenario/scenario_checks.h"
 
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/judge/check/check.h"
 
 #include <stdio.h>
@@ -47,7 +47,7 @@ const char *scenario_checks_find(const struct scenario *s, const char *id, struc
     const struct promise *p = NULL;
     struct nearest near = nearest_to(id);
     const char *found = find_own(s, &near);
-    for (size_t i = 0; found == NULL && (p = promised_nth(i, &whose)) != NULL; i++) {
+    for (size_t i = 0; found == NULL && (p = bundled_promises_nth(i, &whose)) != NULL; i++) {
         offer(&near, p->id, p->text, &found);
     }
 

@@ -4,8 +4,8 @@
 #include "cluster/chaos/scenario/scenario_checks.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/delivered.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/host/bundled_files.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/ingress.h"
 #include "node/config/topology_file.h"
@@ -41,10 +41,10 @@ static bool load_own(struct fit *f, struct topology *ret)
         return true;
     }
 
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     const char *name = f->scenario->topology;
     const yaml_node_t *at = yaml_file_at(&f->file, "topology");
-    if (delivered_find("topologies", name, path, sizeof path)) {
+    if (bundled_files_find("topologies", name, path, sizeof path)) {
         if (topology_file_load(path, f->file.complaints, ret) == ERR_OK) {
             return true;
         }
@@ -52,9 +52,9 @@ static bool load_own(struct fit *f, struct topology *ret)
         return false;
     }
 
-    struct delivered files;
+    struct bundled_files files;
     struct nearest near = nearest_to(name);
-    delivered_offer("topologies", &files, &near);
+    bundled_files_offer("topologies", &files, &near);
     yaml_file_complain(&f->file, at, did_you_mean(f, nearest_likely(&near)),
                        "there is no topology file '%s'", name);
     return false;

@@ -1,6 +1,6 @@
 #include "cluster/chaos/verdict/judge.h"
 
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/chaos/verdict/process_logs.h"
 #include "cluster/judge/recording/judged.h"
 #include "cluster/judge/recording/load.h"
@@ -15,7 +15,7 @@
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/run_folder.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "cluster/web/page/recording_judge.h"
 #include "node/base/design.h"
@@ -45,7 +45,7 @@ static int judge_folder(const struct topology *t, const char *folder, const char
                         json_t **ret_verdict)
 {
     enum verdict verdict = VERDICT_INCONCLUSIVE;
-    enum err err = recording_judge(folder, t, promised_by, report, &verdict, ret_verdict);
+    enum err err = recording_judge(folder, t, bundled_promises_of, report, &verdict, ret_verdict);
     if (err != ERR_OK) {
         return bad_run(folder, "it cannot be judged", err);
     }
@@ -110,8 +110,8 @@ static struct run_clocks *run_clocks_of(const struct cluster *c)
     struct run_clocks *kept = memory_new(1, sizeof *kept);
     clocks_read(c, clocks);
 
-    kept->here = (struct lives_clock){.number = c->clock,
-                                      .offset_us = c->wall_us != 0 ? c->wall_us - c->began_us : 0};
+    kept->here = (struct life_clocks_clock){
+        .number = c->clock, .offset_us = c->wall_us != 0 ? c->wall_us - c->began_us : 0};
     PROC_SET_EACH (id, proc_set_all(&c->topology)) {
         clocks_describe(c, id, kept);
         if (machines_is_silent(c, id)) {
@@ -308,7 +308,7 @@ int judge_open(const char *run_folder, struct topology *ret_topology, struct jud
 {
     TRY(load_topology(run_folder, ret_topology));
 
-    enum err err = recording_open(run_folder, ret_topology, promised_by, ret);
+    enum err err = recording_open(run_folder, ret_topology, bundled_promises_of, ret);
     if (err != ERR_OK) {
         return bad_run(run_folder, "it cannot be judged", err);
     }

@@ -4,7 +4,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/host/user_output.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/web/page/page.h"
 
@@ -45,7 +45,7 @@ static void put_ending(FILE *f, const json_t *verdict, const json_t *reason_or_n
     } else {
         judge_print_sentences(out, verdict);
     }
-    memory_end(out);
+    memory_text_end(out);
 
     for (char *line = strtok_r(lines, "\n", &rest); line != NULL;
          line = strtok_r(NULL, "\n", &rest)) {

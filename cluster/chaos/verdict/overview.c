@@ -1,6 +1,6 @@
 #include "cluster/chaos/verdict/overview.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/page_style.h"
@@ -68,7 +68,7 @@ int overview_write(const char *path, const char *site, const struct overview_row
         put_row(f, &rows[i]);
     }
     fputs("</tbody></table></section></main></body></html>\n", f);
-    memory_end(f);
+    memory_text_end(f);
 
     bool written = workdir_write(path, text, length) == ERR_OK;
     free(text);

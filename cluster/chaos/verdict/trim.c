@@ -2,13 +2,13 @@
 
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/trim_reader.h"
-#include "cluster/judge/recording/carried.h"
+#include "cluster/judge/recording/carried_events.h"
 #include "cluster/judge/recording/trimmed_findings.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/owner.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"
@@ -180,7 +180,7 @@ static enum err read_to_cut(struct step *s, int64_t latest_us)
 
     json_decref(t->offsets);
     t->offsets = trim_reader_offsets(s->reader);
-    t->carried_n = carried_choose(t->carried, t->carried_n);
+    t->carried_n = carried_events_choose(t->carried, t->carried_n);
     s->capacity = t->carried_n + 1;
     t->carried = memory_more(t->carried, s->capacity, sizeof *t->carried);
 

@@ -1,7 +1,7 @@
 #include "cluster/chaos/verdict/trim_reader.h"
 
 #include "cluster/judge/recording/line.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,10 +1,10 @@
 rehome_library(check PURE
     SOURCES
         check.c
-        findings.c
+        piece_results.c
         history/calm.c
         history/cases.c
-        history/claims.c
+        history/island_claims.c
         history/connectivity.c
         history/consultation.c
         history/device_history.c
@@ -18,13 +18,13 @@ rehome_library(check PURE
         history/key_index.c
         history/margin.c
         history/outages.c
-        history/prospect.c
+        history/expected_service.c
         history/raft_safety.c
         history/sip_history.c
-        history/staff.c
+        history/agent_readiness.c
         history/standstill.c
         history/verdict.c
-        history/windows.c
+        history/pg_windows.c
         invariant/agreement.c
         invariant/arrival.c
         invariant/check_agent.c
@@ -65,9 +65,9 @@ rehome_library(check PURE
         ledger/expect_sequence.c
         ledger/ledger.c
         ledger/match.c
-        ledger/missed.c
-        ledger/stored.c
-        ledger/tracked.c
+        ledger/missed_legs.c
+        ledger/stored_rows.c
+        ledger/tracked_legs.c
         ledger/truncated.c
         promise/incident.c
         promise/incident_leg.c
@@ -99,7 +99,7 @@ rehome_test(key_index USES check)
 rehome_test(history USES check good_run)
 rehome_test(cases USES good_judged)
 rehome_test(custody USES check good_run)
-rehome_test(tracked USES check good_run)
+rehome_test(tracked_legs USES check good_run)
 rehome_test(connectivity USES check good_run)
 rehome_test(ledger USES check good_run)
 rehome_test(ledger_faults USES check good_run)
@@ -134,4 +134,4 @@ rehome_test(promise_rolling USES good_judged)
 rehome_test(promise_safety USES check good_run)
 rehome_test(promise_split USES good_judged)
 rehome_test(standstill USES good_judged)
-rehome_test(stored USES good_judged)
+rehome_test(stored_rows USES good_judged)

@@ -1,9 +1,9 @@
 #include "cluster/judge/check/check.h"
 
-#include "cluster/judge/check/findings.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
+#include "cluster/judge/check/piece_results.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "node/base/memory.h"
@@ -332,7 +332,7 @@ size_t check_conclude(const struct history *h, const struct promise *promises, s
                       enum verdict *ret_verdict)
 {
     for (size_t i = 0; i < h->findings_n; i++) {
-        n = findings_recall(&h->findings[i], results, n);
+        n = piece_results_recall(&h->findings[i], results, n);
     }
     for (size_t i = 0; i < n; i++) {
         doubt_thin_pass(&results[i]);

@@ -1,4 +1,4 @@
-#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/piece_results.h"
 
 #include <string.h>
 
@@ -17,8 +17,8 @@ static bool is_blind(const struct check_result *result)
     return result->verdict == VERDICT_INCONCLUSIVE && result->blind;
 }
 
-void findings_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t *n,
-                  const struct check_result *result, const char *where)
+void piece_results_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t *n,
+                       const struct check_result *result, const char *where)
 {
     const size_t i = index_of(findings, *n, result->id);
     if (i == CHECK_FINDINGS_MAX) {
@@ -43,13 +43,14 @@ void findings_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t *n,
     }
 }
 
-void findings_report_pass(struct check_result *result)
+void piece_results_report_pass(struct check_result *result)
 {
     check_report(result, VERDICT_PASS, "%llu cases in all parts of the run, and no violation",
                  (unsigned long long)result->cases.judged);
 }
 
-size_t findings_recall(const struct check_result *finding, struct check_result *results, size_t n)
+size_t piece_results_recall(const struct check_result *finding, struct check_result *results,
+                            size_t n)
 {
     const size_t i = index_of(results, n, finding->id);
     if (i == n) {
@@ -76,7 +77,7 @@ size_t findings_recall(const struct check_result *finding, struct check_result *
         r->stood_still = finding->stood_still;
         memcpy(r->observed, finding->observed, sizeof r->observed);
     } else if (r->verdict != VERDICT_PASS && !is_blind(r) && finding->cases.judged > 0) {
-        findings_report_pass(r); /* the last part had nothing to judge */
+        piece_results_report_pass(r); /* the last part had nothing to judge */
     }
     return n;
 }

@@ -1,7 +1,7 @@
 rehome_library(recording
     SOURCES
         budget.c
-        carried.c
+        carried_events.c
         cases_json.c
         clients_json.c
         ending.c ending_lesson.c
@@ -14,14 +14,14 @@ rehome_library(recording
         judged.c
         ledger_list.c
         line.c
-        lives.c
+        life_clocks.c
         load.c
-        numbers.c
-        outside.c
+        sorted_keys.c
+        external_faults.c
         page_time.c
         piece_plan.c
         pieces.c
-        programs.c
+        run_programs.c
         promises.c
         recording.c
         row_times.c
@@ -38,7 +38,7 @@ rehome_library(recording
         cluster_status.c
         step_checks.c
         summary.c
-        survey.c
+        run_outline.c
         time_jumps.c
         total_outage.c
         trimmed.c
@@ -51,8 +51,8 @@ rehome_library(recording
 
 rehome_test(line USES recording good_files)
 rehome_test(runfile USES recording good_files)
-rehome_test(outside USES recording good_files)
-rehome_test(lives USES recording good_files)
+rehome_test(external_faults USES recording good_files)
+rehome_test(life_clocks USES recording good_files)
 rehome_test(replay USES recording good_run)
 rehome_test(row_times USES recording good_run)
 rehome_test(trimmed_head USES recording)

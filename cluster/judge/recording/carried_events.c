@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/carried.h"
+#include "cluster/judge/recording/carried_events.h"
 
 #include "node/base/config.h"
 #include "node/base/memory.h"
@@ -365,7 +365,7 @@ static void renumber(struct choice *c)
     }
 }
 
-size_t carried_choose(struct event *events, size_t n)
+size_t carried_events_choose(struct event *events, size_t n)
 {
     struct choice c = {.events = events, .n = n, .kept = memory_new(n + 1, sizeof *c.kept)};
     for (size_t i = 0; i < n; i++) {

@@ -1,6 +1,6 @@
 /* cluster_status: a cluster at one moment: the state of its processes, and where the devices are.
  *
- *   running cluster --asked by survey.h------+
+ *   running cluster --asked by run_outline.h------+
  *                                            +--> cluster status --> tables, JSON, live view
  *   recorded run -----replayed by replay.h---+
  *

@@ -40,7 +40,7 @@ static enum rank rank_of(const struct judged *j, const struct check_result *r)
         return matters ? RANK_BESIDES : RANK_NONE;
     }
 
-    if (strncmp(r->id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) == 0) {
+    if (strncmp(r->id, RUN_PROGRAMS_CHECK, strlen(RUN_PROGRAMS_CHECK)) == 0) {
         return RANK_USER;
     }
     return r->blind || r->stood_still ? RANK_CAUSE : RANK_DECIDES;

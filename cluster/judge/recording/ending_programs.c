@@ -75,7 +75,7 @@ static json_t *tell_client(const json_t *c)
 
 static json_t *tell_judge(const struct program *p)
 {
-    const char *last = programs_last_line(p);
+    const char *last = run_programs_last_line(p);
     json_t *text = json_string("");
     json_text_add(text, "Your check `%s` passed%s%s", p->command, last[0] != '\0' ? ": " : ".",
                   last);
@@ -98,8 +98,8 @@ static json_t *tell_program(const struct judged *j, const struct program *p)
     json_text_add(text, "exited with %d after %s%s.", p->exit,
                   page_time(p->ended_us - p->began_us, ran),
                   early ? ", before the first fault" : "");
-    if (programs_last_line(p)[0] != '\0') {
-        json_text_add(text, " Its last line: %s", programs_last_line(p));
+    if (run_programs_last_line(p)[0] != '\0') {
+        json_text_add(text, " Its last line: %s", run_programs_last_line(p));
     }
     return text;
 }
@@ -108,12 +108,12 @@ json_t *ending_programs_json(const struct judged *j)
 {
     json_t *list = json_array();
     struct program p;
-    for (size_t i = 0; programs_at(j->programs, "judges", i, &p); i++) {
+    for (size_t i = 0; run_programs_at(j->programs, "judges", i, &p); i++) {
         if (!p.stopped && p.exit == 0) {
             json_array_append_new(list, tell_judge(&p));
         }
     }
-    for (size_t i = 0; programs_at(j->programs, "with", i, &p); i++) {
+    for (size_t i = 0; run_programs_at(j->programs, "with", i, &p); i++) {
         json_array_append_new(list, tell_program(j, &p));
     }
 

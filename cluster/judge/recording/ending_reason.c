@@ -217,10 +217,10 @@ static bool tell_judge(struct telling *t)
     struct program p;
     char took[PAGE_TIME_LEN];
     size_t i = 0;
-    while (programs_check(t->j->programs, i, &result) && !is(t, result.id)) {
+    while (run_programs_check(t->j->programs, i, &result) && !is(t, result.id)) {
         i++;
     }
-    if (!programs_at(t->j->programs, "judges", i, &p)) {
+    if (!run_programs_at(t->j->programs, "judges", i, &p)) {
         return false;
     }
 
@@ -228,14 +228,14 @@ static bool tell_judge(struct telling *t)
     if (p.stopped) {
         json_text_add(t->text, "did not end, and was stopped after %s",
                       page_time(p.ended_us - p.began_us, took));
-    } else if (programs_is_unstarted(p.exit)) {
+    } else if (run_programs_is_unstarted(p.exit)) {
         json_text_add(t->text, "could not be started (exit %d)", p.exit);
         t->advice = "Correct the command of --judge, and repeat the run.";
     } else {
         json_text_add(t->text, "failed the run (exit %d)", p.exit);
     }
 
-    const char *last = programs_last_line(&p);
+    const char *last = run_programs_last_line(&p);
     json_text_add(t->text, "%s%s", last[0] != '\0' ? ": " : ".", last);
     json_text_add(t->anchor, "judge-%zu", i + 1);
     json_text_add(t->log, "judge-%zu.log", i + 1);
@@ -246,7 +246,7 @@ static bool only_users_failed(const struct judged *j)
 {
     for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
         if (r->verdict == VERDICT_FAIL &&
-            strncmp(r->id, PROGRAMS_CHECK, strlen(PROGRAMS_CHECK)) != 0) {
+            strncmp(r->id, RUN_PROGRAMS_CHECK, strlen(RUN_PROGRAMS_CHECK)) != 0) {
             return false;
         }
     }

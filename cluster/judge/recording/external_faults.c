@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/outside.h"
+#include "cluster/judge/recording/external_faults.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -29,7 +29,7 @@ struct watched {
     uint32_t sessions[PROCS_MAX + 1]; /* open sessions with it, by the peer that logged them */
 };
 
-struct outside {
+struct external_faults {
     struct watched of[PROCS_MAX + 1];
     struct event *found;
     size_t n, capacity;
@@ -39,8 +39,8 @@ struct outside {
 };
 
 /* Add an inferred fault or heal. Its wall-clock time is derived from that of `reference`. */
-static void add(struct outside *s, enum event_kind kind, uint16_t proc, enum fault_kind fault,
-                int64_t at_us, const struct event *reference)
+static void add(struct external_faults *s, enum event_kind kind, uint16_t proc,
+                enum fault_kind fault, int64_t at_us, const struct event *reference)
 {
     s->found = memory_grow(s->found, s->n, &s->capacity, sizeof s->found[0]);
     struct event *e = &s->found[s->n++];
@@ -72,7 +72,7 @@ static int64_t end_of(const struct watched *w, bool power)
 }
 
 /* Add the fault that ended the process, unless an ordered fault did. */
-static void add_end(struct outside *s, uint16_t proc, bool power)
+static void add_end(struct external_faults *s, uint16_t proc, bool power)
 {
     struct watched *w = &s->of[proc];
     w->end = 0;
@@ -93,7 +93,7 @@ static void add_end(struct outside *s, uint16_t proc, bool power)
 
 /* After a quick restart, peers log the loss of the old link only when the new run has started.
  * The time of their last message can then postpone the inferred end of the previous run. */
-static void note_heard(struct outside *s, struct watched *w, int64_t heard_us)
+static void note_heard(struct external_faults *s, struct watched *w, int64_t heard_us)
 {
     w->heard_us = max(w->heard_us, heard_us);
 
@@ -104,11 +104,11 @@ static void note_heard(struct outside *s, struct watched *w, int64_t heard_us)
     }
 }
 
-static void apply_start(struct outside *s, const struct event *e)
+static void apply_start(struct external_faults *s, const struct event *e)
 {
     struct watched *w = &s->of[e->proc.v];
     if (w->last != NULL && e->at.us >= s->cut_us) {
-        add_end(s, e->proc.v, wiped_is_start(e) || strcmp(e->text, OUTSIDE_BOOT) == 0);
+        add_end(s, e->proc.v, wiped_is_start(e) || strcmp(e->text, EXTERNAL_FAULTS_BOOT) == 0);
         if (wiped_is_start(e) && w->end != 0) {
             snprintf(s->found[w->end - 1].text, EVENT_TEXT_LEN, WIPED_FAULT_TEXT);
         }
@@ -122,7 +122,7 @@ static void apply_start(struct outside *s, const struct event *e)
 }
 
 /* A very late event loop is a hang, unless an ordered fault paused the process at that time. */
-static void apply_loop_late(struct outside *s, const struct event *e)
+static void apply_loop_late(struct external_faults *s, const struct event *e)
 {
     const struct watched *w = &s->of[e->proc.v];
     const int64_t late_us = event_loop_late_late(e);
@@ -134,7 +134,7 @@ static void apply_loop_late(struct outside *s, const struct event *e)
 }
 
 /* Update the state of the process that logged the event. */
-static void apply_to_source(struct outside *s, const struct event *e)
+static void apply_to_source(struct external_faults *s, const struct event *e)
 {
     if (e->kind == EVENT_PROCESS_START) {
         apply_start(s, e);
@@ -153,7 +153,7 @@ static void apply_to_source(struct outside *s, const struct event *e)
     }
 }
 
-static void apply_link_down(struct outside *s, struct watched *w, uint16_t source,
+static void apply_link_down(struct external_faults *s, struct watched *w, uint16_t source,
                             const struct event *e)
 {
     if (w->sessions[source] > 0) {
@@ -171,7 +171,7 @@ static void apply_link_down(struct outside *s, struct watched *w, uint16_t sourc
     }
 }
 
-static bool cuts_network(const struct outside *s, const struct event *e)
+static bool cuts_network(const struct external_faults *s, const struct event *e)
 {
     const struct fault_event fault = fault_event_read(e);
     const enum fault_life life = fault_row(fault.kind)->life;
@@ -179,7 +179,7 @@ static bool cuts_network(const struct outside *s, const struct event *e)
            !fault_event_is_harmless(s->topology, &fault, e->peer);
 }
 
-static void apply_fault(const struct outside *s, struct watched *w, const struct event *e)
+static void apply_fault(const struct external_faults *s, struct watched *w, const struct event *e)
 {
     const struct fault_row *fault = fault_row(event_fault(e));
 
@@ -195,7 +195,7 @@ static void apply_fault(const struct outside *s, struct watched *w, const struct
 }
 
 /* Update the state of the process that the event is about. */
-static void apply_to_peer(struct outside *s, const struct event *e)
+static void apply_to_peer(struct external_faults *s, const struct event *e)
 {
     struct watched *w = &s->of[e->peer.v];
     const uint16_t source = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
@@ -214,7 +214,8 @@ static void apply_to_peer(struct outside *s, const struct event *e)
 
 /* Whether a peer that logged events after the process was lost still has a session with it. A
  * peer that went away too had no time to close its own. */
-static bool has_live_session(const struct outside *s, const struct watched *w, uint64_t away)
+static bool has_live_session(const struct external_faults *s, const struct watched *w,
+                             uint64_t away)
 {
     for (uint16_t v = 1; v <= PROCS_MAX; v++) {
         if (w->sessions[v] > 0 && s->of[v].last != NULL && s->of[v].last->at.us > w->missed_us &&
@@ -225,16 +226,16 @@ static bool has_live_session(const struct outside *s, const struct watched *w, u
     return false;
 }
 
-struct outside *outside_new(const struct topology *topology, int64_t cut_us)
+struct external_faults *external_faults_new(const struct topology *topology, int64_t cut_us)
 {
-    struct outside *s = memory_new(1, sizeof *s);
+    struct external_faults *s = memory_new(1, sizeof *s);
     s->topology = topology;
     s->cut_us = cut_us != 0 ? cut_us : INT64_MIN;
     s->busy = cut_us != 0 ? design_kind(topology, PROC_RECORDER) : 0;
     return s;
 }
 
-void outside_take(struct outside *s, const struct event *e)
+void external_faults_take(struct external_faults *s, const struct event *e)
 {
     if (proc_id_some(e->peer) && e->peer.v <= PROCS_MAX) {
         apply_to_peer(s, e);
@@ -245,7 +246,7 @@ void outside_take(struct outside *s, const struct event *e)
 }
 
 /* Whether a process failed and did not start again. */
-static bool has_failed(const struct outside *s, uint16_t proc, uint64_t away)
+static bool has_failed(const struct external_faults *s, uint16_t proc, uint64_t away)
 {
     const struct watched *w = &s->of[proc];
     const bool went_away = (away >> proc & 1) != 0;
@@ -263,9 +264,10 @@ static bool has_failed(const struct outside *s, uint16_t proc, uint64_t away)
            !has_live_session(s, w, went_away ? away : 0);
 }
 
-void outside_finish(struct outside **scan, uint64_t away, struct event **ret_events, size_t *ret_n)
+void external_faults_finish(struct external_faults **scan, uint64_t away, struct event **ret_events,
+                            size_t *ret_n)
 {
-    struct outside *s = *scan;
+    struct external_faults *s = *scan;
 
     for (uint16_t v = 1; v <= s->topology->procs_n; v++) {
         if (has_failed(s, v, away)) {
@@ -279,7 +281,7 @@ void outside_finish(struct outside **scan, uint64_t away, struct event **ret_eve
     *scan = NULL;
 }
 
-static void postpone(struct outside_cuts *cuts, uint16_t proc, int64_t alive_us)
+static void postpone(struct external_faults_cuts *cuts, uint16_t proc, int64_t alive_us)
 {
     struct event *cut = cuts->of[proc] != 0 ? &cuts->at[cuts->of[proc] - 1] : NULL;
     if (cut != NULL && alive_us > cut->at.us) {
@@ -288,13 +290,13 @@ static void postpone(struct outside_cuts *cuts, uint16_t proc, int64_t alive_us)
     }
 }
 
-bool outside_is_power_cut(const struct event *e)
+bool external_faults_is_power_cut(const struct event *e)
 {
     return e->kind == EVENT_FAULT && event_fault(e) == FAULT_POWER && proc_id_some(e->peer) &&
            e->peer.v <= PROCS_MAX;
 }
 
-void outside_cuts_take(struct outside_cuts *cuts, const struct event *e)
+void external_faults_cuts_take(struct external_faults_cuts *cuts, const struct event *e)
 {
     const uint16_t self = e->proc.v <= PROCS_MAX ? e->proc.v : 0;
     const uint16_t peer = e->peer.v <= PROCS_MAX ? e->peer.v : 0;
@@ -302,7 +304,7 @@ void outside_cuts_take(struct outside_cuts *cuts, const struct event *e)
         cuts->of[self] = 0;
     } else if (e->kind == EVENT_HEAL && event_fault(e) == FAULT_POWER) {
         cuts->of[peer] = 0;
-    } else if (outside_is_power_cut(e)) {
+    } else if (external_faults_is_power_cut(e)) {
         cuts->at = memory_grow(cuts->at, cuts->n, &cuts->capacity, sizeof *e);
         cuts->at[cuts->n++] = *e;
         cuts->of[peer] = cuts->n;

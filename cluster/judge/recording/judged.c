@@ -39,7 +39,7 @@ static json_t *timings_json(const struct timings *t)
 }
 
 struct leg_reader {
-    const struct survey *survey;
+    const struct run_outline *survey;
     struct run_figures *figures;
 };
 
@@ -55,7 +55,7 @@ static void take_leg(void *leg_reader, int64_t id, struct history_leg *leg)
 /* Judge all pieces, and keep of each what the figures and the report need. */
 static enum err take_pieces(struct judged *j, struct pieces *p)
 {
-    const struct survey *s = p->survey;
+    const struct run_outline *s = p->survey;
     run_figures_init(&j->figures, &s->outline.history);
 
     while (pieces_remain(p)) {
@@ -105,7 +105,7 @@ static enum err judge(struct judged *j, struct runfile *runfile, const struct to
 static void add_judges(struct judged *j)
 {
     struct check_result result;
-    for (size_t i = 0; programs_check(j->programs, i, &result); i++) {
+    for (size_t i = 0; run_programs_check(j->programs, i, &result); i++) {
         if (j->results_n < CHECK_RESULTS_MAX) {
             j->results[j->results_n++] = result;
         }
@@ -560,7 +560,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "ledger", ledger_json(&j->run, &j->ledger, &j->wrong));
     json_object_set_new(o, "faults", faults_json(j));
     json_object_set_new(o, "clients", clients_json_of(j));
-    json_object_set_new(o, "programs", programs_json(j->programs));
+    json_object_set_new(o, "programs", run_programs_json(j->programs));
     json_object_set_new(o, "faults_left_out", json_integer((json_int_t)j->left_out));
     add_deviations(o, j, j->steps);
     return o;

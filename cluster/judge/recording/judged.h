@@ -6,13 +6,13 @@
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/recording/ledger_list.h"
 #include "cluster/judge/recording/piece_plan.h"
-#include "cluster/judge/recording/programs.h"
 #include "cluster/judge/recording/run_figures.h"
+#include "cluster/judge/recording/run_programs.h"
 
 #include <jansson.h>
 
 struct judged {
-    struct load run; /* of several pieces: only the outline (survey.h) */
+    struct load run; /* of several pieces: only the outline (run_outline.h) */
     size_t pieces_n;
     char scenario[64], title[128], site[NAME_LEN];
     uint64_t seed;
@@ -25,7 +25,7 @@ struct judged {
     struct run_figures figures;
     struct ledger ledger; /* only its counts */
     struct ledger_list wrong, explained;
-    json_t *programs; /* as programs.h has them; NULL: none */
+    json_t *programs; /* as run_programs.h has them; NULL: none */
     json_t *errors;   /* as runfile_errors */
     json_t *steps;    /* as step_checks.h has them; NULL: none */
 };

@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/lives.h"
+#include "cluster/judge/recording/life_clocks.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -33,7 +33,7 @@ static int64_t clock_of(const struct event *e)
     return event_process_start_clock(e);
 }
 
-static void collect_lives(struct lives *l, const struct event *events, size_t n)
+static void collect_lives(struct life_clocks *l, const struct event *events, size_t n)
 {
     for (size_t i = 0; i < n; i++) {
         const struct event *e = &events[i];
@@ -61,7 +61,7 @@ static int by_life(const void *a, const void *b)
 
 /* The life that supplies the run's clock if none was recorded: the first of a fleet, or else the
  * first of all. */
-static const struct life *reference_life(const struct lives *l, const struct topology *t)
+static const struct life *reference_life(const struct life_clocks *l, const struct topology *t)
 {
     for (size_t i = 0; i < l->n; i++) {
         const struct topology_proc *p = topology_proc_of(t, l->at[i].proc);
@@ -72,7 +72,7 @@ static const struct life *reference_life(const struct lives *l, const struct top
     return l->n > 0 ? &l->at[0] : NULL;
 }
 
-static int64_t shift_by(const struct lives *l, int64_t offset_us)
+static int64_t shift_by(const struct life_clocks *l, int64_t offset_us)
 {
     int64_t apart_us = offset_us - l->clock.offset_us;
     return llabs(apart_us) > SAME_CLOCK_US ? apart_us : 0;
@@ -81,7 +81,7 @@ static int64_t shift_by(const struct lives *l, int64_t offset_us)
 /* A life on another clock than the run's predates the run if it is an operator's, or if the same
  * process has a later life on the run's clock. Otherwise it ran on a machine whose clock was not
  * measured, and is shifted by its wall clock. */
-static void compute_shifts(struct lives *l)
+static void compute_shifts(struct life_clocks *l)
 {
     for (size_t i = l->n; i > 0; i--) {
         struct life *life = &l->at[i - 1];
@@ -99,10 +99,10 @@ static void compute_shifts(struct lives *l)
     }
 }
 
-void lives_find(struct lives *l, const struct topology *topology, struct lives_clock clock,
-                struct event *events, size_t n)
+void life_clocks_find(struct life_clocks *l, const struct topology *topology,
+                      struct life_clocks_clock clock, struct event *events, size_t n)
 {
-    *l = (struct lives){.clock = clock};
+    *l = (struct life_clocks){.clock = clock};
     size_t lives = 0;
     for (size_t i = 0; i < n; i++) {
         lives += i == 0 || !same_life(&events[i - 1], &events[i]);
@@ -121,7 +121,7 @@ void lives_find(struct lives *l, const struct topology *topology, struct lives_c
         if (i > 0 && !same_life(&events[i - 1], &events[i])) {
             life++;
         }
-        events[i].at.us = lives_moment(l, &l->at[life], 0, events[i].at.us);
+        events[i].at.us = life_clocks_moment(l, &l->at[life], 0, events[i].at.us);
     }
 
     if (l->n > 0) {
@@ -129,14 +129,14 @@ void lives_find(struct lives *l, const struct topology *topology, struct lives_c
     }
 }
 
-void lives_free(struct lives *l)
+void life_clocks_free(struct life_clocks *l)
 {
     free(l->at);
-    *l = (struct lives){.at = NULL};
+    *l = (struct life_clocks){.at = NULL};
 }
 
-const struct life *lives_of(const struct lives *l, struct proc_id proc,
-                            struct incarnation incarnation)
+const struct life *life_clocks_of(const struct life_clocks *l, struct proc_id proc,
+                                  struct incarnation incarnation)
 {
     const struct life wanted = {.proc = proc, .incarnation = incarnation};
     if (l->n == 0) {
@@ -145,11 +145,11 @@ const struct life *lives_of(const struct lives *l, struct proc_id proc,
     return bsearch(&wanted, l->at, l->n, sizeof l->at[0], by_life);
 }
 
-int64_t lives_moment(const struct lives *l, const struct life *life, int64_t offset_us,
-                     int64_t at_us)
+int64_t life_clocks_moment(const struct life_clocks *l, const struct life *life, int64_t offset_us,
+                           int64_t at_us)
 {
     if (life == NULL) {
         return at_us + shift_by(l, offset_us);
     }
-    return life->before ? LIVES_BEFORE : at_us + life->shift_us;
+    return life->before ? LIFE_CLOCKS_BEFORE : at_us + life->shift_us;
 }

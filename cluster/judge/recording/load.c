@@ -1,9 +1,9 @@
 #include "cluster/judge/recording/load.h"
 
 #include "cluster/judge/check/history/sip_history.h"
-#include "cluster/judge/recording/carried.h"
-#include "cluster/judge/recording/numbers.h"
-#include "cluster/judge/recording/survey.h"
+#include "cluster/judge/recording/carried_events.h"
+#include "cluster/judge/recording/run_outline.h"
+#include "cluster/judge/recording/sorted_keys.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -154,7 +154,7 @@ static void carry_events(struct load *l, int64_t cut_us)
 {
     struct history *h = &l->history;
     const size_t before = history_from(h, cut_us);
-    const size_t carried = carried_choose(l->events, before);
+    const size_t carried = carried_events_choose(l->events, before);
 
     memmove(l->events + carried, l->events + before, (h->events_n - before) * sizeof l->events[0]);
     h->events_n -= before - carried;
@@ -167,10 +167,11 @@ static bool is_inferred(const struct event *e)
 }
 
 /* `loaded_us`: the events until then are there already. */
-static enum err read_events(struct survey *s, struct load *l, int64_t loaded_us, int64_t end_us)
+static enum err read_events(struct run_outline *s, struct load *l, int64_t loaded_us,
+                            int64_t end_us)
 {
     struct history *h = &l->history;
-    size_t capacity = h->events_n + survey_events_most(s, loaded_us, end_us);
+    size_t capacity = h->events_n + run_outline_events_most(s, loaded_us, end_us);
     l->events = memory_more(l->events, capacity, sizeof l->events[0]);
 
     const struct event *e = NULL;
@@ -194,13 +195,14 @@ static void take_leg(void *load, int64_t id, struct history_leg *leg)
 }
 
 /* Read the legs that were up in from_us..end_us. */
-static enum err read_legs(const struct survey *s, struct load *l, int64_t from_us, int64_t end_us)
+static enum err read_legs(const struct run_outline *s, struct load *l, int64_t from_us,
+                          int64_t end_us)
 {
     struct history *h = &l->history;
-    struct numbers ids = {0};
+    struct sorted_keys ids = {0};
     for (size_t i = 0; i < s->legs_n; i++) {
         if (s->legs[i].end_us >= from_us && s->legs[i].begin_us <= end_us) {
-            numbers_add(&ids, s->legs[i].id);
+            sorted_keys_add(&ids, s->legs[i].id);
         }
     }
 
@@ -216,28 +218,29 @@ static enum err read_legs(const struct survey *s, struct load *l, int64_t from_u
 
 /* The rows of from_us..end_us, and those that an event of the history names: a logger that was away
  * stores old rows, and a PG side that was away writes them again. */
-static void choose_rows(const struct survey *s, const struct history *h, int64_t from_us,
-                        int64_t end_us, struct numbers *ret_ids, struct numbers *ret_times)
+static void choose_rows(const struct run_outline *s, const struct history *h, int64_t from_us,
+                        int64_t end_us, struct sorted_keys *ret_ids, struct sorted_keys *ret_times)
 {
-    struct numbers calls = {0}, stored = {0};
+    struct sorted_keys calls = {0}, stored = {0};
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_TCD_STORED) {
-            numbers_add(&stored, event_tcd_stored_recovery_key(e));
+            sorted_keys_add(&stored, event_tcd_stored_recovery_key(e));
         }
         if (e->kind == EVENT_TCD_STORED || e->kind == EVENT_TCD_WRITTEN ||
             e->kind == EVENT_LEG_TRACKED) {
-            numbers_add(&calls, tcd_key_call(e->value));
+            sorted_keys_add(&calls, tcd_key_call(e->value));
         }
     }
-    numbers_sort(&calls);
-    numbers_sort(&stored);
+    sorted_keys_sort(&calls);
+    sorted_keys_sort(&stored);
 
     for (size_t i = 0; i < s->rows_n; i++) {
-        const struct survey_row *row = &s->rows[i];
+        const struct run_outline_row *row = &s->rows[i];
         if ((row->span.end_us >= from_us && row->span.end_us <= end_us) ||
-            numbers_have(&calls, row->call_key) || numbers_have(&stored, row->recovery_key)) {
-            numbers_add(ret_ids, row->span.id);
-            numbers_add(ret_times, row->span.end_us);
+            sorted_keys_have(&calls, row->call_key) ||
+            sorted_keys_have(&stored, row->recovery_key)) {
+            sorted_keys_add(ret_ids, row->span.id);
+            sorted_keys_add(ret_times, row->span.end_us);
         }
     }
 
@@ -252,10 +255,11 @@ static void take_row(void *load, int64_t id, struct history_row *row)
     l->rows[l->history.rows_n++] = *row;
 }
 
-static enum err read_rows(const struct survey *s, struct load *l, int64_t from_us, int64_t end_us)
+static enum err read_rows(const struct run_outline *s, struct load *l, int64_t from_us,
+                          int64_t end_us)
 {
     struct history *h = &l->history;
-    struct numbers ids = {0}, times = {0};
+    struct sorted_keys ids = {0}, times = {0};
     choose_rows(s, h, from_us, end_us, &ids, &times);
 
     l->rows = memory_more(l->rows, ids.n + 1, sizeof l->rows[0]);
@@ -278,7 +282,7 @@ static enum err read_rows(const struct survey *s, struct load *l, int64_t from_u
     return err;
 }
 
-enum err load_piece(struct survey *s, const struct history_part *part, int64_t end_us,
+enum err load_piece(struct run_outline *s, const struct history_part *part, int64_t end_us,
                     struct load *l)
 {
     struct history *h = &l->history;
@@ -313,13 +317,13 @@ enum err load_piece(struct survey *s, const struct history_part *part, int64_t e
 
 enum err load_run(struct runfile *runfile, const struct topology *topology, struct load *ret_load)
 {
-    struct survey *s = NULL;
+    struct run_outline *s = NULL;
     *ret_load = (struct load){0};
-    TRY(survey_new(runfile, topology, &s));
+    TRY(run_outline_new(runfile, topology, &s));
 
     const enum err err = load_piece(s, &s->blank.part, s->until_us, ret_load);
-    survey_hand_over(s, ret_load);
-    survey_free(&s);
+    run_outline_hand_over(s, ret_load);
+    run_outline_free(&s);
     if (err != ERR_OK) {
         load_free(ret_load);
     }

@@ -6,7 +6,7 @@
 #include "cluster/judge/recording/trimmed.h"
 #include "node/base/wall.h"
 
-struct survey;
+struct run_outline;
 
 struct load {
     struct history history; /* prepared */
@@ -25,7 +25,7 @@ MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *top
 /* Load a part of a run, with its events up to `end_us`. `piece` is all zero for the first part, and
  * then holds the part before; neither the cut nor the end may go back. It has no clocks and no
  * trim (survey_hand_over). Free it with load_free, also after an error. Errors as load_run. */
-MUST_CHECK enum err load_piece(struct survey *survey, const struct history_part *part,
+MUST_CHECK enum err load_piece(struct run_outline *survey, const struct history_part *part,
                                int64_t end_us, struct load *piece);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
  * shows only its last life.

@@ -11,23 +11,23 @@
 #define REACH_EVENTS 100000 /* on each side, at most, to follow an unusually long call */
 
 /* A SIP device logs no legs, so the call records count too. */
-static const struct survey_span *span_at(const struct survey *s, size_t i)
+static const struct run_outline_span *span_at(const struct run_outline *s, size_t i)
 {
     return i < s->legs_n ? &s->legs[i] : &s->rows[i - s->legs_n].span;
 }
 
 /* Twice the length that 99 of 100 legs stay below. A site with many long calls needs larger pieces,
  * but a single call that never ends must not make them grow. */
-static int64_t long_call_us(const struct survey *s)
+static int64_t long_call_us(const struct run_outline *s)
 {
-    struct numbers lengths = {0};
+    struct sorted_keys lengths = {0};
     for (size_t i = 0; i < s->legs_n + s->rows_n; i++) {
-        const struct survey_span *span = span_at(s, i);
+        const struct run_outline_span *span = span_at(s, i);
         if (span->end_us != HISTORY_FOREVER) {
-            numbers_add(&lengths, span->end_us - span->begin_us);
+            sorted_keys_add(&lengths, span->end_us - span->begin_us);
         }
     }
-    numbers_sort(&lengths);
+    sorted_keys_sort(&lengths);
 
     const int64_t usual_us = lengths.n >= 100 ? lengths.at[lengths.n * 99 / 100 - 1] : 0;
     free(lengths.at);
@@ -36,16 +36,16 @@ static int64_t long_call_us(const struct survey *s)
 
 /* The time that the calls near a moment take, with the margin. Calls that are out of reach do not
  * count. */
-static struct survey_span calls_around(const struct piece_plan *p, int64_t at_us)
+static struct run_outline_span calls_around(const struct piece_plan *p, int64_t at_us)
 {
-    const struct survey *s = p->survey;
-    const int64_t least_us = min(at_us - p->reach_us, survey_step(s, at_us, -REACH_EVENTS));
-    const int64_t most_us = max(at_us + p->reach_us, survey_step(s, at_us, REACH_EVENTS));
+    const struct run_outline *s = p->survey;
+    const int64_t least_us = min(at_us - p->reach_us, run_outline_step(s, at_us, -REACH_EVENTS));
+    const int64_t most_us = max(at_us + p->reach_us, run_outline_step(s, at_us, REACH_EVENTS));
     int64_t begin_us = at_us;
     int64_t end_us = at_us;
 
     for (size_t i = 0; i < s->legs_n + s->rows_n; i++) {
-        const struct survey_span *span = span_at(s, i);
+        const struct run_outline_span *span = span_at(s, i);
         if (span->begin_us > at_us || span->end_us < at_us - p->margin_us) {
             continue;
         }
@@ -59,23 +59,23 @@ static struct survey_span calls_around(const struct piece_plan *p, int64_t at_us
     }
 
     /* A leg that has just ended explains records, but is not judged, so it needs no margin. */
-    return (struct survey_span){.begin_us = min(begin_us - 1, at_us - p->margin_us),
-                                .end_us = end_us + p->margin_us};
+    return (struct run_outline_span){.begin_us = min(begin_us - 1, at_us - p->margin_us),
+                                     .end_us = end_us + p->margin_us};
 }
 
 /* Set the end of the piece that is judged from `from_us` on. */
 static void plan_end(struct piece_plan *p, int64_t from_us)
 {
-    const struct survey *s = p->survey;
+    const struct run_outline *s = p->survey;
     const struct history *run = &s->outline.history;
     const struct history_part *all = &s->blank.part;
-    const int64_t until_us = min(survey_step(s, from_us, p->events), p->whole_from_us);
-    const struct survey_span calls = calls_around(p, until_us);
+    const int64_t until_us = min(run_outline_step(s, from_us, p->events), p->whole_from_us);
+    const struct run_outline_span calls = calls_around(p, until_us);
 
     p->part.until_us = all->until_us;
     p->part.next_cut_us = p->part.from_us < all->until_us ? all->next_cut_us : 0;
     p->last = until_us <= from_us || calls.end_us >= run->end_us ||
-              survey_step(s, until_us, p->events / 2) == run->end_us;
+              run_outline_step(s, until_us, p->events / 2) == run->end_us;
     if (p->last) {
         p->end_us = s->until_us;
         p->part.outline = NULL;
@@ -98,12 +98,12 @@ static void plan_end(struct piece_plan *p, int64_t from_us)
 static int64_t usual_events(const struct piece_plan *p)
 {
     const struct history *run = &p->survey->outline.history;
-    const int64_t all = (int64_t)survey_events_most(p->survey, INT64_MIN, INT64_MAX);
+    const int64_t all = (int64_t)run_outline_events_most(p->survey, INT64_MIN, INT64_MAX);
     const int64_t overlaps = (run->end_us - run->begin_us) / (p->reach_us + p->margin_us);
     return max((int64_t)USUAL_EVENTS, all / max(overlaps, INT64_C(1)));
 }
 
-void piece_plan_init(struct piece_plan *p, const struct survey *s, int64_t events,
+void piece_plan_init(struct piece_plan *p, const struct run_outline *s, int64_t events,
                      int64_t whole_from_us)
 {
     const int64_t begin_us = s->outline.history.begin_us;

@@ -8,7 +8,7 @@
 #ifndef CLUSTER_JUDGE_RECORDING_PIECE_PLAN_H
 #define CLUSTER_JUDGE_RECORDING_PIECE_PLAN_H
 
-#include "cluster/judge/recording/survey.h"
+#include "cluster/judge/recording/run_outline.h"
 
 /* For the number of events in from..until. */
 #define PIECE_PLAN_USUAL 0         /* enough to keep the overlap small */
@@ -20,14 +20,14 @@ struct piece_plan {
     bool last;
 
     /* The remaining fields are private. */
-    const struct survey *survey;
+    const struct run_outline *survey;
     int64_t events, whole_from_us;
     int64_t margin_us, reach_us;
     int64_t until_us, next_cut_us; /* as in `part`, but regardless of what a trim has limited */
 };
 
 /* Plan the first piece. What follows `whole_from_us` stays in one piece. The survey is borrowed. */
-void piece_plan_init(struct piece_plan *plan, const struct survey *survey, int64_t events,
+void piece_plan_init(struct piece_plan *plan, const struct run_outline *survey, int64_t events,
                      int64_t whole_from_us);
 /* Plan the piece after one that is not the last. */
 void piece_plan_next(struct piece_plan *plan);

@@ -1,7 +1,7 @@
 #include "cluster/judge/recording/pieces.h"
 
-#include "cluster/judge/check/findings.h"
 #include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/piece_results.h"
 #include "node/base/memory.h"
 
 #include <stdio.h>
@@ -9,8 +9,8 @@
 enum err pieces_new(struct runfile *runfile, const struct topology *topology, int64_t events,
                     int64_t whole_from_us, struct pieces **ret)
 {
-    struct survey *survey = NULL;
-    TRY(survey_new(runfile, topology, &survey));
+    struct run_outline *survey = NULL;
+    TRY(run_outline_new(runfile, topology, &survey));
 
     *ret = memory_new(1, sizeof **ret);
     (*ret)->survey = survey;
@@ -22,7 +22,7 @@ void pieces_free(struct pieces **pieces)
 {
     ledger_free(&(*pieces)->ledger);
     load_free(&(*pieces)->piece);
-    survey_free(&(*pieces)->survey);
+    run_outline_free(&(*pieces)->survey);
     free(*pieces);
     *pieces = NULL;
 }
@@ -46,7 +46,7 @@ static void add_findings(struct pieces *p)
         if (strcmp(r->id, CHECK_RECORD) == 0) {
             continue;
         }
-        findings_add(p->findings, &p->findings_n, r, where);
+        piece_results_add(p->findings, &p->findings_n, r, where);
 
         /* The findings now have the cases, and the first failure. */
         r->cases = (struct cases){0};
@@ -74,12 +74,12 @@ static void report_ledger(const struct pieces *p, struct check_result *r)
 static void join_findings(struct pieces *p)
 {
     for (size_t i = 0; i < p->findings_n; i++) {
-        p->results_n = findings_recall(&p->findings[i], p->results, p->results_n);
+        p->results_n = piece_results_recall(&p->findings[i], p->results, p->results_n);
     }
 
     for (struct check_result *r = p->results; r < p->results + p->results_n; r++) {
         if (r->verdict == VERDICT_PASS) {
-            findings_report_pass(r);
+            piece_results_report_pass(r);
         }
         if (strcmp(r->id, "TCD-1") == 0) {
             report_ledger(p, r);
@@ -116,7 +116,7 @@ void pieces_hand_over(struct pieces *p, struct load *ret_run)
     struct load *run = &p->survey->outline;
     if (p->n == 1) {
         run = &p->piece;
-        survey_hand_over(p->survey, run);
+        run_outline_hand_over(p->survey, run);
     }
 
     *ret_run = *run;

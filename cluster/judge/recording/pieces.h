@@ -7,7 +7,7 @@
 #include "cluster/judge/recording/piece_plan.h"
 
 struct pieces {
-    struct survey *survey;
+    struct run_outline *survey;
     struct piece_plan plan;
     size_t n;          /* how many were judged */
     struct load piece; /* the one that was judged last; its history has its ledger */
@@ -22,7 +22,7 @@ struct pieces {
     size_t findings_n;
 };
 
-/* Arguments and errors as for survey_new and piece_plan_init. */
+/* Arguments and errors as for run_outline_new and piece_plan_init. */
 MUST_CHECK enum err pieces_new(struct runfile *runfile, const struct topology *topology,
                                int64_t events, int64_t whole_from_us, struct pieces **ret);
 void pieces_free(struct pieces **pieces);
@@ -32,7 +32,7 @@ bool pieces_remain(const struct pieces *pieces);
 /* Load and judge the next piece. After an error, as of load_piece, only pieces_free is allowed. */
 MUST_CHECK enum err pieces_judge(struct pieces *pieces);
 /* After the last piece: give away the run, without its ledger. That is the only piece, or else the
- * outline (survey.h). Free it with load_free. */
+ * outline (run_outline.h). Free it with load_free. */
 void pieces_hand_over(struct pieces *pieces, struct load *ret_run);
 
 #endif

@@ -22,7 +22,7 @@ MUST_CHECK enum err recording_collect(const char *run_dir, const char *cluster_d
  * Errors   ERR_IO, ERR_VERSION */
 MUST_CHECK enum err recording_limit(const char *run_dir, const struct topology *topology,
                                     int64_t from_us, int64_t until_us);
-/* Store what the user's programs did (programs.h) in the run. Errors: ERR_IO, ERR_VERSION. */
+/* Store what the user's programs did (run_programs.h) in the run. Errors: ERR_IO, ERR_VERSION. */
 MUST_CHECK enum err recording_programs(const char *run_dir, const struct topology *topology,
                                        const json_t *programs);
 /* judged_make of RUN_DIR/run.db; nothing is written. */

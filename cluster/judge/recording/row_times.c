@@ -20,14 +20,14 @@ struct written {
 };
 
 struct row_times {
-    const struct survey *survey;
+    const struct run_outline *survey;
     struct written *written;
     size_t written_n, capacity;
-    struct numbers recovery_keys, calls;  /* what the loggers reported as stored */
-    struct stepped clocks[PROCS_MAX + 2]; /* by proc.v; the last is the guest's */
+    struct sorted_keys recovery_keys, calls; /* what the loggers reported as stored */
+    struct stepped clocks[PROCS_MAX + 2];    /* by proc.v; the last is the guest's */
 };
 
-struct row_times *row_times_new(const struct survey *survey)
+struct row_times *row_times_new(const struct run_outline *survey)
 {
     struct row_times *t = memory_new(1, sizeof *t);
     t->survey = survey;
@@ -57,7 +57,7 @@ static void read_clock(struct stepped *clock, const struct event *e)
 void row_times_take(struct row_times *t, const struct event *e)
 {
     struct stepped *clock = &t->clocks[min((int)e->proc.v, PROCS_MAX + 1)];
-    if (e->at.us != LIVES_BEFORE) {
+    if (e->at.us != LIFE_CLOCKS_BEFORE) {
         read_clock(clock, e);
     }
 
@@ -66,8 +66,8 @@ void row_times_take(struct row_times *t, const struct event *e)
         t->written[t->written_n++] = (struct written){
             event_tcd_written_key(e), e->at.us, e->wall_us, clock->seen_us, clock->by_us, e->proc};
     } else if (e->kind == EVENT_TCD_STORED) {
-        numbers_add(&t->recovery_keys, event_tcd_stored_recovery_key(e));
-        numbers_add(&t->calls, (int64_t)e->call.v);
+        sorted_keys_add(&t->recovery_keys, event_tcd_stored_recovery_key(e));
+        sorted_keys_add(&t->calls, (int64_t)e->call.v);
     }
 }
 
@@ -79,8 +79,8 @@ static int by_key(const void *a, const void *b)
 void row_times_sort(struct row_times *t)
 {
     qsort(t->written, t->written_n, sizeof t->written[0], by_key);
-    numbers_sort(&t->recovery_keys);
-    numbers_sort(&t->calls);
+    sorted_keys_sort(&t->recovery_keys);
+    sorted_keys_sort(&t->calls);
 }
 
 /* NULL if no event tells of the row's writing. Both PG sides may have written it, so take the event
@@ -110,16 +110,17 @@ static const struct written *find_written(const struct row_times *t, const struc
 
 bool row_times_is_named(const struct row_times *t, const struct history_row *row)
 {
-    return find_written(t, row) != NULL || numbers_have(&t->recovery_keys, row->recovery_key) ||
-           numbers_have(&t->calls, (int64_t)row->call.v);
+    return find_written(t, row) != NULL || sorted_keys_have(&t->recovery_keys, row->recovery_key) ||
+           sorted_keys_have(&t->calls, (int64_t)row->call.v);
 }
 
 /* Whether the row is a further record of a call of this part, and arrived during it without an
  * event. RecoveryKeys rise in the order of arrival, so no other part will judge that row. */
 static bool is_unreported(const struct row_times *t, const struct history_row *row)
 {
-    const struct numbers *keys = &t->recovery_keys;
-    if (!numbers_have(&t->calls, (int64_t)row->call.v) || numbers_have(keys, row->recovery_key)) {
+    const struct sorted_keys *keys = &t->recovery_keys;
+    if (!sorted_keys_have(&t->calls, (int64_t)row->call.v) ||
+        sorted_keys_have(keys, row->recovery_key)) {
         return false;
     }
 
@@ -142,7 +143,7 @@ static int64_t dated_at(const struct written *w, int64_t wall_us)
 /* The row's TCD_WRITTEN event has a time on both clocks, so it gives the best conversion. */
 int64_t row_times_moment(const struct row_times *t, const struct history_row *row)
 {
-    const struct survey *s = t->survey;
+    const struct run_outline *s = t->survey;
     const struct history *h = &s->blank;
     const bool has_clock = s->outline.clocks.here.offset_us != 0;
     const struct written *w = has_clock ? find_written(t, row) : NULL;
@@ -155,10 +156,11 @@ int64_t row_times_moment(const struct row_times *t, const struct history_row *ro
         return wall_us - s->lives.clock.offset_us;
     }
     if (w != NULL) {
-        return w->at_us == LIVES_BEFORE ? LIVES_BEFORE : dated_at(w, wall_us);
+        return w->at_us == LIFE_CLOCKS_BEFORE ? LIFE_CLOCKS_BEFORE : dated_at(w, wall_us);
     }
     if ((h->part.cut_us != 0 || h->part.until_us != 0) && !is_unreported(t, row)) {
-        return LIVES_BEFORE; /* it is of another part, though a skewed clock may date it in this */
+        /* it is of another part, though a skewed clock may date it in this */
+        return LIFE_CLOCKS_BEFORE;
     }
     return wall_to_monotonic(&s->outline.wall, wall_us);
 }

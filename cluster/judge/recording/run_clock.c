@@ -134,7 +134,8 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret)
     memset(ret, 0, sizeof *ret);
     if (sscanf(runfile_meta(runfile, HERE, text), "%" SCNd64 " %" SCNd64, &ret->here.number,
                &ret->here.offset_us) != 2) {
-        ret->here = (struct lives_clock){.number = 0}; /* recorded before clocks had numbers */
+        ret->here =
+            (struct life_clocks_clock){.number = 0}; /* recorded before clocks had numbers */
     }
     if (sscanf(runfile_meta(runfile, AWAY, text), "%" SCNx64, &ret->away) != 1) {
         ret->away = 0;

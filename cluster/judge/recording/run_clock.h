@@ -4,7 +4,7 @@
 #ifndef CLUSTER_JUDGE_RECORDING_RUN_CLOCK_H
 #define CLUSTER_JUDGE_RECORDING_RUN_CLOCK_H
 
-#include "cluster/judge/recording/lives.h"
+#include "cluster/judge/recording/life_clocks.h"
 #include "cluster/judge/recording/runfile.h"
 
 #define RUN_CLOCKS_MAX 128
@@ -26,9 +26,9 @@ struct run_clock_jump {
 };
 
 struct run_clocks {
-    struct lives_clock here; /* of the judging machine, which times the run's start and end */
-    uint64_t away;           /* 1 << proc.v: machines silent at the end, for no known reason */
-    uint32_t n;              /* 0: all was recorded on one machine */
+    struct life_clocks_clock here; /* of the judging machine, which times the run's start and end */
+    uint64_t away; /* 1 << proc.v: machines silent at the end, for no known reason */
+    uint32_t n;    /* 0: all was recorded on one machine */
     struct run_clock at[RUN_CLOCKS_MAX];
     struct margin margins[PROCS_MAX + 1]; /* by proc.v */
     struct run_clock_jump jumps[PROCS_MAX + 1];

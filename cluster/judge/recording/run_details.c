@@ -79,15 +79,15 @@ void run_details_take_leg(struct run_details *d, const struct history_leg *leg)
     }
 
     if (leg->answer_us != 0) {
-        numbers_add(&d->answers, leg->answer_us);
+        sorted_keys_add(&d->answers, leg->answer_us);
     }
     if (leg->answer_us != 0 && !leg->open) {
-        numbers_add(&d->hang_ups, leg->end_us);
+        sorted_keys_add(&d->hang_ups, leg->end_us);
     }
 }
 
 void run_details_finish(struct run_details *d)
 {
-    numbers_sort(&d->answers);
-    numbers_sort(&d->hang_ups);
+    sorted_keys_sort(&d->answers);
+    sorted_keys_sort(&d->hang_ups);
 }

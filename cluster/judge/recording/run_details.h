@@ -4,7 +4,7 @@
 
 #include "cluster/judge/check/history/history.h"
 #include "cluster/judge/figures/node_deaths.h"
-#include "cluster/judge/recording/numbers.h"
+#include "cluster/judge/recording/sorted_keys.h"
 
 #define RUN_DETAILS_MOMENTS_MAX 80
 #define RUN_DETAILS_TOUCHED_MAX 200
@@ -23,7 +23,7 @@ struct run_details {
     struct event moments[RUN_DETAILS_MOMENTS_MAX];       /* the first faults and changes of roles */
     struct history_leg touched[RUN_DETAILS_TOUCHED_MAX]; /* preserved, or dropped in setup */
     uint64_t moments_n, touched_n;                       /* may be more than are kept */
-    struct numbers answers, hang_ups; /* the times at which talks began and ended */
+    struct sorted_keys answers, hang_ups; /* the times at which talks began and ended */
     struct node_deaths deaths;
     struct run_details_sip *sip; /* by device.v; NULL if the site has no SIP device */
     uint32_t devices_n;

@@ -14,7 +14,7 @@ struct list {
 
 struct run_events {
     const struct topology *topology;
-    const struct lives *lives;
+    const struct life_clocks *lives;
     sqlite3_stmt *rows; /* the columns of an event, and then the time by which they are sorted */
     int code;           /* of the last step; SQLITE_ROW: that row is not read yet */
     struct list moment; /* the file's events of one microsecond */
@@ -43,14 +43,15 @@ static struct event numbered_event(const struct topology *t, sqlite3_stmt *s)
                           .value2 = sqlite3_column_int64(s, 5)};
 }
 
-static int64_t moment_of(const struct lives *lives, const struct event *e)
+static int64_t moment_of(const struct life_clocks *lives, const struct event *e)
 {
-    const struct life *life = lives_of(lives, e->proc, e->incarnation);
-    return lives_moment(lives, life, e->wall_us - e->at.us, e->at.us);
+    const struct life *life = life_clocks_of(lives, e->proc, e->incarnation);
+    return life_clocks_moment(lives, life, e->wall_us - e->at.us, e->at.us);
 }
 
-enum err run_events_lives(sqlite3 *db, const struct topology *topology, struct lives_clock clock,
-                          int64_t from_us, struct lives *ret_lives, uint32_t *ret_gaps)
+enum err run_events_lives(sqlite3 *db, const struct topology *topology,
+                          struct life_clocks_clock clock, int64_t from_us,
+                          struct life_clocks *ret_lives, uint32_t *ret_gaps)
 {
     sqlite3_stmt *s = NULL;
     TRY(run_tables_prepare(db,
@@ -78,7 +79,7 @@ enum err run_events_lives(sqlite3 *db, const struct topology *topology, struct l
     }
     sqlite3_finalize(s);
 
-    lives_find(ret_lives, topology, clock, firsts.at, firsts.n);
+    life_clocks_find(ret_lives, topology, clock, firsts.at, firsts.n);
     *ret_gaps = 0;
     for (size_t i = 0; i < after_gaps.n; i++) {
         *ret_gaps += moment_of(ret_lives, &after_gaps.at[i]) >= from_us;
@@ -135,7 +136,7 @@ static void shift_of(sqlite3_context *context, int n, sqlite3_value **args)
     ASSERT(n == 2);
 
     const struct proc_id proc = line_proc(r->topology, name != NULL ? name : "");
-    const struct life *life = lives_of(r->lives, proc, incarnation);
+    const struct life *life = life_clocks_of(r->lives, proc, incarnation);
     sqlite3_result_int64(context, life != NULL ? life->shift_us : 0);
 }
 
@@ -160,8 +161,8 @@ static enum err prepare(struct run_events *r, sqlite3 *db)
                               &r->rows);
 }
 
-enum err run_events_new(sqlite3 *db, const struct topology *topology, const struct lives *lives,
-                        struct run_events **ret)
+enum err run_events_new(sqlite3 *db, const struct topology *topology,
+                        const struct life_clocks *lives, struct run_events **ret)
 {
     struct run_events *r = memory_new(1, sizeof *r);
     r->topology = topology;

@@ -56,7 +56,7 @@ struct run_figures {
  * the end of the recording if none was. */
 int64_t run_figures_end(const struct history *h);
 
-/* `outline` is that of the whole run (survey.h), and its topology is borrowed. */
+/* `outline` is that of the whole run (run_outline.h), and its topology is borrowed. */
 void run_figures_init(struct run_figures *f, const struct history *outline);
 /* Take the events of the next piece of the run, as far as they are new. */
 void run_figures_take(struct run_figures *f, const struct history *piece);

@@ -1,6 +1,6 @@
-#include "cluster/judge/recording/survey.h"
+#include "cluster/judge/recording/run_outline.h"
 
-#include "cluster/judge/recording/outside.h"
+#include "cluster/judge/recording/external_faults.h"
 #include "cluster/judge/recording/row_times.h"
 #include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/design.h"
@@ -13,7 +13,7 @@
 
 /* What is needed only while the survey is made. */
 struct surveyor {
-    struct survey *s;
+    struct run_outline *s;
     struct row_times *row_times;
     struct proc_id wall_source; /* the fleet that logged first */
     uint64_t ran;               /* the processes that logged in this boot */
@@ -26,17 +26,17 @@ struct surveyor {
 
 /* -- Events. -- */
 
-static void date_power_cuts(struct survey *s)
+static void date_power_cuts(struct run_outline *s)
 {
-    struct outside_cuts cuts = {0};
+    struct external_faults_cuts cuts = {0};
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
-        if (e->at.us > LIVES_BEFORE) {
-            outside_cuts_take(&cuts, e);
+        if (e->at.us > LIFE_CLOCKS_BEFORE) {
+            external_faults_cuts_take(&cuts, e);
         }
         run_events_take(s->events);
     }
 
-    run_events_rewind(s->events, cuts.at, cuts.n, outside_is_power_cut);
+    run_events_rewind(s->events, cuts.at, cuts.n, external_faults_is_power_cut);
     free(cuts.at);
 }
 
@@ -91,7 +91,7 @@ static void add_to_outline(struct surveyor *v, const struct event *e)
 /* Take an event within the limits of the run. */
 static void note_event(struct surveyor *v, const struct event *e)
 {
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     v->last = *e;
     if (v->events_n == 0 || is_of_outline(e) || history_is_trimmed(&s->blank, e->at.us)) {
         add_to_outline(v, e);
@@ -99,18 +99,18 @@ static void note_event(struct surveyor *v, const struct event *e)
     }
 
     if (v->events_n++ % MARK_EVENTS == 0) {
-        numbers_add(&s->marks, e->at.us);
+        sorted_keys_add(&s->marks, e->at.us);
     }
 }
 
 /* Add fault events for failures that rehome did not inject, so that the judges treat them as
  * faults. */
-static void add_outside(struct surveyor *v, struct outside **outside)
+static void add_outside(struct surveyor *v, struct external_faults **outside)
 {
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     struct event *found = NULL;
     size_t n = 0;
-    outside_finish(outside, s->outline.clocks.away, &found, &n);
+    external_faults_finish(outside, s->outline.clocks.away, &found, &n);
 
     for (size_t i = 0; i < n; i++) {
         if (found[i].at.us <= s->until_us) {
@@ -123,17 +123,17 @@ static void add_outside(struct surveyor *v, struct outside **outside)
 
 static enum err survey_events(struct surveyor *v)
 {
-    struct survey *s = v->s;
-    struct outside *outside = outside_new(s->blank.topology, s->blank.part.cut_us);
+    struct run_outline *s = v->s;
+    struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
 
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
         row_times_take(v->row_times, e);
-        if (e->at.us > LIVES_BEFORE) {
+        if (e->at.us > LIFE_CLOCKS_BEFORE) {
             note_wall(v, e);
             v->ran |= proc_set_of(e->proc);
         }
         if (e->at.us >= s->from_us) {
-            outside_take(outside, e);
+            external_faults_take(outside, e);
         }
         if (e->at.us >= s->from_us && e->at.us <= s->until_us) {
             note_event(v, e);
@@ -173,13 +173,13 @@ static void note_line(struct surveyor *v, const struct history_leg *leg)
 static void take_leg(void *surveyor, int64_t id, struct history_leg *leg)
 {
     struct surveyor *v = surveyor;
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     note_line(v, leg);
 
     if (leg->begin_us >= s->from_us) {
         s->legs = memory_grow(s->legs, s->legs_n, &v->legs_room, sizeof s->legs[0]);
         s->legs[s->legs_n++] =
-            (struct survey_span){id, leg->begin_us, leg->open ? HISTORY_FOREVER : leg->end_us};
+            (struct run_outline_span){id, leg->begin_us, leg->open ? HISTORY_FOREVER : leg->end_us};
     }
 }
 
@@ -187,7 +187,7 @@ static void take_leg(void *surveyor, int64_t id, struct history_leg *leg)
 static void take_row(void *surveyor, int64_t id, struct history_row *row)
 {
     struct surveyor *v = surveyor;
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     const int64_t at_us = row_times_moment(v->row_times, row);
     if (at_us < s->from_us && !row_times_is_named(v->row_times, row)) {
         return;
@@ -195,15 +195,15 @@ static void take_row(void *surveyor, int64_t id, struct history_row *row)
 
     const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
     s->rows = memory_grow(s->rows, s->rows_n, &v->rows_room, sizeof s->rows[0]);
-    s->rows[s->rows_n++] = (struct survey_row){.span = {id, at_us - lasted_us, at_us},
-                                               .call_key = tcd_key_call(row->key),
-                                               .recovery_key = row->recovery_key};
+    s->rows[s->rows_n++] = (struct run_outline_row){.span = {id, at_us - lasted_us, at_us},
+                                                    .call_key = tcd_key_call(row->key),
+                                                    .recovery_key = row->recovery_key};
 }
 
 /* The records are judged only if those of every logger that ran were copied. */
 static enum err survey_rows(struct surveyor *v, int64_t copied)
 {
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
     char recent[TRIMMED_SQL_LEN];
     if (!run_tables_has_rows(s->db)) {
@@ -218,12 +218,12 @@ static enum err survey_rows(struct surveyor *v, int64_t copied)
 
 /* -- The whole. -- */
 
-static enum err read_meta(struct survey *s, struct runfile *r)
+static enum err read_meta(struct run_outline *s, struct runfile *r)
 {
     struct history *h = &s->blank;
     struct load *l = &s->outline;
     const int64_t from_us = runfile_meta_number(r, RUNFILE_META_FROM, INT64_MIN);
-    s->from_us = max(from_us, LIVES_BEFORE + 1);
+    s->from_us = max(from_us, LIFE_CLOCKS_BEFORE + 1);
     s->until_us = runfile_meta_number(r, RUNFILE_META_UNTIL, INT64_MAX);
 
     run_clock_read(r, &l->clocks);
@@ -251,7 +251,7 @@ static enum err read_meta(struct survey *s, struct runfile *r)
     return ERR_OK;
 }
 
-static void prepare_outline(struct survey *s)
+static void prepare_outline(struct run_outline *s)
 {
     struct load *l = &s->outline;
     const size_t n = l->history.events_n;
@@ -266,7 +266,7 @@ static void prepare_outline(struct survey *s)
 
 static enum err survey_all(struct surveyor *v, struct runfile *r)
 {
-    struct survey *s = v->s;
+    struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
     TRY(read_meta(s, r));
     TRY(run_events_lives(s->db, t, s->outline.clocks.here, s->from_us, &s->lives, &s->blank.gaps));
@@ -285,12 +285,13 @@ static enum err survey_all(struct surveyor *v, struct runfile *r)
     return ERR_OK;
 }
 
-enum err survey_new(struct runfile *runfile, const struct topology *topology, struct survey **ret)
+enum err run_outline_new(struct runfile *runfile, const struct topology *topology,
+                         struct run_outline **ret)
 {
     sqlite3 *db = runfile_db(runfile);
     TRY(database_err(sqlite3_exec(db, "SAVEPOINT survey", NULL, NULL, NULL)));
 
-    struct survey *s = memory_new(1, sizeof *s);
+    struct run_outline *s = memory_new(1, sizeof *s);
     s->db = db;
     s->blank.topology = topology;
 
@@ -298,23 +299,23 @@ enum err survey_new(struct runfile *runfile, const struct topology *topology, st
     const enum err err = survey_all(&v, runfile);
     row_times_free(&v.row_times);
     if (err != ERR_OK) {
-        survey_free(&s);
+        run_outline_free(&s);
     }
 
     *ret = s;
     return err;
 }
 
-void survey_free(struct survey **survey)
+void run_outline_free(struct run_outline **survey)
 {
-    struct survey *s = *survey;
+    struct run_outline *s = *survey;
     if (s == NULL) {
         return;
     }
 
     run_events_free(&s->events);
     sqlite3_exec(s->db, "RELEASE survey", NULL, NULL, NULL);
-    lives_free(&s->lives);
+    life_clocks_free(&s->lives);
     load_free(&s->outline);
     free(s->legs);
     free(s->rows);
@@ -323,7 +324,7 @@ void survey_free(struct survey **survey)
     *survey = NULL;
 }
 
-void survey_hand_over(struct survey *s, struct load *piece)
+void run_outline_hand_over(struct run_outline *s, struct load *piece)
 {
     piece->wall = s->outline.wall;
     piece->clocks = s->outline.clocks;
@@ -331,16 +332,16 @@ void survey_hand_over(struct survey *s, struct load *piece)
     s->outline.trimmed = NULL;
 }
 
-size_t survey_events_most(const struct survey *s, int64_t from_us, int64_t until_us)
+size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us)
 {
-    return (numbers_until(&s->marks, until_us) - numbers_until(&s->marks, from_us) + 2) *
+    return (sorted_keys_until(&s->marks, until_us) - sorted_keys_until(&s->marks, from_us) + 2) *
            MARK_EVENTS;
 }
 
-int64_t survey_step(const struct survey *s, int64_t at_us, int64_t events)
+int64_t run_outline_step(const struct run_outline *s, int64_t at_us, int64_t events)
 {
     const struct history *h = &s->outline.history;
-    const int64_t mark = (int64_t)numbers_until(&s->marks, at_us) + events / MARK_EVENTS;
+    const int64_t mark = (int64_t)sorted_keys_until(&s->marks, at_us) + events / MARK_EVENTS;
     if (mark >= (int64_t)s->marks.n) {
         return h->end_us;
     }

@@ -1,51 +1,51 @@
-/* survey: what must be known of a whole run before any piece of it can be loaded: its clocks, its
- * faults, and the times of its legs and call records. That takes a few bytes for each event. */
-#ifndef CLUSTER_JUDGE_RECORDING_SURVEY_H
-#define CLUSTER_JUDGE_RECORDING_SURVEY_H
+/* run_outline: what must be known of a whole run before any piece of it can be loaded: its clocks,
+ * its faults, and the times of its legs and call records. That takes a few bytes for each event. */
+#ifndef CLUSTER_JUDGE_RECORDING_RUN_OUTLINE_H
+#define CLUSTER_JUDGE_RECORDING_RUN_OUTLINE_H
 
 #include "cluster/judge/recording/load.h"
 #include "cluster/judge/recording/run_events.h"
 #include "cluster/judge/recording/run_tables.h"
 
 /* When a leg was up, by the call log or by its record. */
-struct survey_span {
+struct run_outline_span {
     int64_t id; /* in its table */
     int64_t begin_us, end_us;
 };
 
-struct survey_row {
-    struct survey_span span; /* it ends at the row's time */
+struct run_outline_row {
+    struct run_outline_span span; /* it ends at the row's time */
     int64_t call_key, recovery_key;
 };
 
-struct survey {
+struct run_outline {
     sqlite3 *db;
     int64_t from_us, until_us; /* the limits of the run; INT64_MAX: it ends with its events */
-    struct lives lives;
+    struct life_clocks lives;
     struct run_events *events; /* those that no piece has loaded yet, with the inferred faults */
     struct history blank;      /* what the histories of all pieces have in common */
     /* The whole run without legs and rows, and with only the events that give its span, its
      * outages, its standstills, and who led or was active. */
     struct load outline;
-    struct survey_span *legs;
-    struct survey_row *rows;
+    struct run_outline_span *legs;
+    struct run_outline_row *rows;
     size_t legs_n, rows_n;
-    struct numbers marks; /* private: the time of every so many events */
+    struct sorted_keys marks; /* private: the time of every so many events */
 };
 
-/* The run file and the topology are borrowed. Until survey_free, what another process adds to the
- * file is not seen. Errors: ERR_IO, ERR_CORRUPT, ERR_VERSION. */
-MUST_CHECK enum err survey_new(struct runfile *runfile, const struct topology *topology,
-                               struct survey **ret);
+/* The run file and the topology are borrowed. Until run_outline_free, what another process adds to
+ * the file is not seen. Errors: ERR_IO, ERR_CORRUPT, ERR_VERSION. */
+MUST_CHECK enum err run_outline_new(struct runfile *runfile, const struct topology *topology,
+                                    struct run_outline **ret);
 /* NULL is fine. */
-void survey_free(struct survey **s);
+void run_outline_free(struct run_outline **s);
 /* Give a piece the clocks and the trim of the run, so that it can outlive the survey. */
-void survey_hand_over(struct survey *s, struct load *piece);
+void run_outline_hand_over(struct run_outline *s, struct load *piece);
 
 /* A little more than the number of events in from_us..until_us. */
-size_t survey_events_most(const struct survey *s, int64_t from_us, int64_t until_us);
+size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us);
 /* The moment about `events` events after `at_us`, or before it if that is negative; at most the
  * end, and at least the start of the run. */
-int64_t survey_step(const struct survey *s, int64_t at_us, int64_t events);
+int64_t run_outline_step(const struct run_outline *s, int64_t at_us, int64_t events);
 
 #endif

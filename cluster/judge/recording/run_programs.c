@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/programs.h"
+#include "cluster/judge/recording/run_programs.h"
 
 #include "cluster/judge/recording/page_time.h"
 
@@ -17,7 +17,7 @@ static int64_t time_of(const json_t *value)
     return us >= 0 && us <= TIME_MAX ? us : 0;
 }
 
-bool programs_at(const json_t *stored, const char *list, size_t nth, struct program *ret)
+bool run_programs_at(const json_t *stored, const char *list, size_t nth, struct program *ret)
 {
     const json_t *o = json_array_get(json_object_get(stored, list), nth);
     const json_t *code = json_object_get(o, "exit");
@@ -32,31 +32,31 @@ bool programs_at(const json_t *stored, const char *list, size_t nth, struct prog
     return o != NULL;
 }
 
-struct program_line programs_line(const struct program *p, size_t nth)
+struct program_line run_programs_line(const struct program *p, size_t nth)
 {
     const json_t *line = json_array_get(p->lines, nth);
     return (struct program_line){time_of(json_array_get(line, 0)),
                                  text_of(json_array_get(line, 1))};
 }
 
-const char *programs_last_line(const struct program *p)
+const char *run_programs_last_line(const struct program *p)
 {
-    return programs_line(p, json_array_size(p->lines) - 1).text;
+    return run_programs_line(p, json_array_size(p->lines) - 1).text;
 }
 
-bool programs_check(const json_t *stored, size_t nth, struct check_result *ret)
+bool run_programs_check(const json_t *stored, size_t nth, struct check_result *ret)
 {
     struct program p;
     char took[PAGE_TIME_LEN];
-    if (!programs_at(stored, "judges", nth, &p)) {
+    if (!run_programs_at(stored, "judges", nth, &p)) {
         return false;
     }
 
     *ret = (struct check_result){.must = true};
-    snprintf(ret->id, sizeof ret->id, PROGRAMS_CHECK "%u", (unsigned)nth + 1);
+    snprintf(ret->id, sizeof ret->id, RUN_PROGRAMS_CHECK "%u", (unsigned)nth + 1);
     snprintf(ret->title, sizeof ret->title, "%s", p.command);
 
-    const char *last = programs_last_line(&p);
+    const char *last = run_programs_last_line(&p);
     const char *colon = last[0] != '\0' ? ": " : "";
     if (p.stopped) {
         check_report(ret, VERDICT_FAIL, "stopped after %s%s%s",
@@ -68,16 +68,16 @@ bool programs_check(const json_t *stored, size_t nth, struct check_result *ret)
     return true;
 }
 
-json_t *programs_json(const json_t *stored)
+json_t *run_programs_json(const json_t *stored)
 {
     json_t *list = json_array();
     struct program p;
-    for (size_t i = 0; programs_at(stored, "with", i, &p); i++) {
+    for (size_t i = 0; run_programs_at(stored, "with", i, &p); i++) {
         json_array_append_new(
             list, json_pack("{s:s, s:o, s:I, s:I, s:s}", "command", p.command, "exit",
                             p.stopped ? json_null() : json_integer(p.exit), "ran_ms",
                             (json_int_t)(p.ended_us - p.began_us) / 1000, "lines",
-                            (json_int_t)p.lines_n, "last_line", programs_last_line(&p)));
+                            (json_int_t)p.lines_n, "last_line", run_programs_last_line(&p)));
     }
     return list;
 }

@@ -41,7 +41,7 @@ static enum err prepare_with(sqlite3 *db, const char *sql, const char *clause, s
 }
 
 /* Step to the nth row of a query: the next one, or that with the nth of the ids. */
-static int step_to(sqlite3_stmt *s, const struct numbers *ids_or_null, size_t nth)
+static int step_to(sqlite3_stmt *s, const struct sorted_keys *ids_or_null, size_t nth)
 {
     if (ids_or_null == NULL) {
         return sqlite3_step(s);
@@ -108,17 +108,18 @@ static void read_leg(const struct topology *t, sqlite3_stmt *s, struct history_l
 }
 
 /* Convert the times of a leg to the run's clock, as for the events of the fleet that logged it. */
-static void date_leg(const struct topology *t, const struct lives *lives, struct history_leg *leg)
+static void date_leg(const struct topology *t, const struct life_clocks *lives,
+                     struct history_leg *leg)
 {
     struct device_info info = {.fleet = {0}};
     (void)topology_device(t, leg->device, &info);
-    const struct life *life = lives_of(lives, info.fleet, leg->life);
+    const struct life *life = life_clocks_of(lives, info.fleet, leg->life);
     if (leg->wall_us == 0) {
         return; /* an old call log or a simulation: no wall clock to convert by */
     }
 
     int64_t offset_us = leg->wall_us - leg->begin_us;
-    int64_t begin_us = lives_moment(lives, life, offset_us, leg->begin_us);
+    int64_t begin_us = life_clocks_moment(lives, life, offset_us, leg->begin_us);
     int64_t shift_us = begin_us - leg->begin_us;
     leg->begin_us = begin_us;
     leg->end_us += shift_us;
@@ -132,8 +133,8 @@ static void date_leg(const struct topology *t, const struct lives *lives, struct
     " answer_us, end_us, held_us, reason, preserved, transferred, open, wrapup, received," \
     " gap_us, moved_from, "
 
-enum err run_tables_legs(sqlite3 *db, const struct topology *t, const struct lives *lives,
-                         const struct numbers *ids_or_null, run_tables_take_leg *take,
+enum err run_tables_legs(sqlite3 *db, const struct topology *t, const struct life_clocks *lives,
+                         const struct sorted_keys *ids_or_null, run_tables_take_leg *take,
                          void *context)
 {
     const char *sql = LEG_COLUMNS "0, 0, 0, id FROM leg";
@@ -294,7 +295,7 @@ bool run_tables_has_rows(sqlite3 *db)
 }
 
 enum err run_tables_rows(sqlite3 *db, const struct topology *t, const char *clause,
-                         const struct numbers *ids_or_null, run_tables_take_row *take,
+                         const struct sorted_keys *ids_or_null, run_tables_take_row *take,
                          void *context)
 {
     sqlite3_stmt *s = NULL;

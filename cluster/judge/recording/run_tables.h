@@ -2,8 +2,8 @@
 #ifndef CLUSTER_JUDGE_RECORDING_RUN_TABLES_H
 #define CLUSTER_JUDGE_RECORDING_RUN_TABLES_H
 
-#include "cluster/judge/recording/lives.h"
-#include "cluster/judge/recording/numbers.h"
+#include "cluster/judge/recording/life_clocks.h"
+#include "cluster/judge/recording/sorted_keys.h"
 
 #include <sqlite3.h>
 
@@ -21,7 +21,8 @@ void run_tables_event(const struct topology *topology, sqlite3_stmt *s, struct e
 /* Give `take` the legs with these ids, or else all in the order of the call logs. Their times are
  * on the run's clock. Errors as run_tables_prepare. */
 MUST_CHECK enum err run_tables_legs(sqlite3 *db, const struct topology *topology,
-                                    const struct lives *lives, const struct numbers *ids_or_null,
+                                    const struct life_clocks *lives,
+                                    const struct sorted_keys *ids_or_null,
                                     run_tables_take_leg *take, void *context);
 
 /* Whether any logger's call records were copied. */
@@ -29,7 +30,7 @@ bool run_tables_has_rows(sqlite3 *db);
 /* Give `take` the call records with these ids, or else those that an SQL clause chooses. Their
  * times are on their writer's wall clock (row_times.h). Errors as run_tables_prepare. */
 MUST_CHECK enum err run_tables_rows(sqlite3 *db, const struct topology *topology,
-                                    const char *clause, const struct numbers *ids_or_null,
+                                    const char *clause, const struct sorted_keys *ids_or_null,
                                     run_tables_take_row *take, void *context);
 
 #endif

@@ -110,7 +110,7 @@ bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMI
 json_t *runfile_steps(struct runfile *runfile);
 /* The `errors` of runfile_scenario, as a new reference; NULL if the run read no logs. */
 json_t *runfile_errors(struct runfile *runfile);
-/* The user's programs (programs.h), as a new reference; NULL if the run had none. */
+/* The user's programs (run_programs.h), as a new reference; NULL if the run had none. */
 json_t *runfile_programs(struct runfile *runfile);
 MUST_CHECK enum err runfile_programs_keep(struct runfile *runfile, const json_t *programs);
 /* The number of complete lines that could not be parsed. */

@@ -1,9 +1,9 @@
-#include "cluster/judge/recording/numbers.h"
+#include "cluster/judge/recording/sorted_keys.h"
 
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
-void numbers_add(struct numbers *list, int64_t number)
+void sorted_keys_add(struct sorted_keys *list, int64_t number)
 {
     list->at = memory_grow(list->at, list->n, &list->capacity, sizeof number);
     list->at[list->n++] = number;
@@ -14,14 +14,14 @@ static int by_number(const void *a, const void *b)
     return compare(*(const int64_t *)a, *(const int64_t *)b);
 }
 
-void numbers_sort(struct numbers *list)
+void sorted_keys_sort(struct sorted_keys *list)
 {
     if (list->n > 1) {
         qsort(list->at, list->n, sizeof list->at[0], by_number);
     }
 }
 
-size_t numbers_until(const struct numbers *sorted, int64_t number)
+size_t sorted_keys_until(const struct sorted_keys *sorted, int64_t number)
 {
     size_t low = 0;
     size_t high = sorted->n;
@@ -36,8 +36,8 @@ size_t numbers_until(const struct numbers *sorted, int64_t number)
     return low;
 }
 
-bool numbers_have(const struct numbers *sorted, int64_t number)
+bool sorted_keys_have(const struct sorted_keys *sorted, int64_t number)
 {
-    const size_t n = numbers_until(sorted, number);
+    const size_t n = sorted_keys_until(sorted, number);
     return n > 0 && sorted->at[n - 1] == number;
 }

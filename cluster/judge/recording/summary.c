@@ -1,7 +1,7 @@
 #include "cluster/judge/recording/summary.h"
 
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/check/history/prospect.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/figures/site_faults.h"
 #include "cluster/judge/recording/json_text.h"
@@ -273,10 +273,11 @@ static void add_by_design(struct summary *s, const struct judged *j)
 
     for (const struct check_result *r = j->results; r < j->results + j->results_n; r++) {
         for (uint32_t i = 0; r->same_as[0] == '\0' && i < r->cases.reasons_n; i++) {
-            const enum prospect_obstacle obstacle = prospect_named(r->cases.excused[i].why);
-            if (obstacle != PROSPECT_CLEAR) {
+            const enum expected_service_obstacle obstacle =
+                expected_service_named(r->cases.excused[i].why);
+            if (obstacle != EXPECTED_SERVICE_CLEAR) {
                 add(s, "%s%s",
-                    any ? "; " : "An outage lasted by design: ", prospect_clause(obstacle));
+                    any ? "; " : "An outage lasted by design: ", expected_service_clause(obstacle));
                 any = true;
             }
         }

@@ -1,6 +1,6 @@
 #include "cluster/judge/recording/trimmed.h"
 
-#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/piece_results.h"
 #include "cluster/judge/recording/cases_json.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/line.h"
@@ -115,7 +115,7 @@ static enum err read_cases(json_t *all_or_null, struct trimmed *t)
         if (!cases_json_read(cases, &result.cases)) {
             return ERR_CORRUPT;
         }
-        findings_add(t->findings, &t->findings_n, &result, "");
+        piece_results_add(t->findings, &t->findings_n, &result, "");
     }
     return ERR_OK;
 }

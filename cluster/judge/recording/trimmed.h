@@ -1,7 +1,8 @@
 /* trimmed: what stands in for the oldest part of a cluster's event files and call logs, once that
  * is gone (ADR 0038).
  *
- * proc/trimmed.jsonl has one line that describes the cut, and then the carried events (carried.h).
+ * proc/trimmed.jsonl has one line that describes the cut, and then the carried events
+ * (carried_events.h).
  * It is replaced atomically, and only then are the bytes before its offsets punched out of the
  * files. A file thus keeps its length and its offsets, and a trim may be killed at any moment. */
 #ifndef CLUSTER_JUDGE_RECORDING_TRIMMED_H

@@ -1,6 +1,6 @@
 #include "cluster/judge/recording/trimmed_findings.h"
 
-#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/piece_results.h"
 #include "cluster/judge/recording/pieces.h"
 
 #include <stdio.h>
@@ -79,7 +79,7 @@ static bool remember(struct pieces *p, struct trimmed *t)
             r->blind = true;
             check_report(r, VERDICT_INCONCLUSIVE, "%s", doubt);
         }
-        findings_add(t->findings, &t->findings_n, r, where);
+        piece_results_add(t->findings, &t->findings_n, r, where);
     }
     return sure;
 }

@@ -10,8 +10,8 @@
 int64_t trimmed_findings_margin_us(const struct topology *t);
 
 /* Judge the run file, which load_part_until has limited, and add to the findings of `next`
- * (cluster/judge/check/findings.h). `*ret_sure` is false if the call records could not be judged
- * yet; a later try may succeed. Errors as load_run. */
+ * (cluster/judge/check/piece_results.h). `*ret_sure` is false if the call records could not be
+ * judged yet; a later try may succeed. Errors as load_run. */
 MUST_CHECK enum err trimmed_findings_add(struct runfile *r, const struct topology *topology,
                                          struct trimmed *next, bool *ret_sure);
 

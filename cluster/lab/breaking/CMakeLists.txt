@@ -3,7 +3,7 @@ rehome_library(breaking
         break.c
         cut_parts.c
         degrade.c
-        ended.c
+        unexpected_exits.c
         fault_log.c
         faults.c
         injection.c

@@ -10,8 +10,8 @@
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/membership.h"
-#include "cluster/lab/operator/survey.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/operator/status_poll.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/ingress.h"
 #include "node/base/proc_set.h"
@@ -621,7 +621,7 @@ static int regain_quorum(struct work *w, struct proc_id node)
     }
 
     struct cluster_status *s = memory_new(1, sizeof *s);
-    survey_take(w->client, c, SURVEY_MS * slowdown_of(&c->topology), s);
+    status_poll_run(w->client, c, SURVEY_MS * slowdown_of(&c->topology), s);
     const int code = disk_loss_regain_quorum(c, s);
     free(s);
     return code;

@@ -3,7 +3,7 @@
 #define CLUSTER_LAB_BREAKING_CUT_PARTS_H
 
 #include "cluster/lab/fault/cut.h"
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 /* Every process that is not in the other part. */
 #define CUT_PARTS_REST "rest"

@@ -2,9 +2,9 @@
 
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/host/unfinished.h"
 #include "node/base/design.h"
 
 #include <stdlib.h>
@@ -125,21 +125,21 @@ int degrade_make_delay(const struct cluster *c, const struct fault_params *param
     struct fault f = delay_of(c);
     f.params = *params;
 
-    TRY(unfinished_write(c, UNFINISHED_DELAY, 0, "made"));
+    TRY(retry_note_write(c, RETRY_NOTE_DELAY, 0, "made"));
     return degrade_make(c, &f);
 }
 
 int degrade_undo_delay(const struct cluster *c)
 {
     char note[NAME_LEN];
-    TRY(unfinished_read(c, UNFINISHED_DELAY, 0, note, sizeof note));
+    TRY(retry_note_read(c, RETRY_NOTE_DELAY, 0, note, sizeof note));
 
     /* The note may outlast a restart on another backend. */
     if (note[0] != '\0' && backend_of(c)->cut != NULL) {
         const struct fault f = delay_of(c);
         TRY(degrade_undo(c, &f));
     }
-    unfinished_remove(c, UNFINISHED_DELAY);
+    retry_note_remove(c, RETRY_NOTE_DELAY);
     return OUTCOME_DONE;
 }
 

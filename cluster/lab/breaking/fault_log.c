@@ -1,6 +1,6 @@
 #include "cluster/lab/breaking/fault_log.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"
@@ -172,7 +172,7 @@ static char *lines_of(const struct cluster *c, enum event_kind kind,
             put_delay(c, out, f, &seq);
         }
     }
-    memory_end(out);
+    memory_text_end(out);
     return text;
 }
 

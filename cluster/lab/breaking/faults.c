@@ -1,7 +1,7 @@
 #include "cluster/lab/breaking/faults.h"
 
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 

@@ -5,10 +5,10 @@
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/proc_local.h"
+#include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/host/unfinished.h"
 #include "cluster/lab/operator/membership.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 
@@ -147,7 +147,7 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     const char *name = topology_name(&c->topology, target);
     enum proc_state state = proc_read(c, name, &pid);
     if (state == PROC_STATE_DEAD) {
-        unfinished_remove(c, UNFINISHED_DOWN); /* what happens from now on must be judged, too */
+        retry_note_remove(c, RETRY_NOTE_DOWN); /* what happens from now on must be judged, too */
         return proc_start(c, target);
     }
     if (state == PROC_STATE_STOPPED && !proc_signal(c, name, SIGCONT, NULL)) {

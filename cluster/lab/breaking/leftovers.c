@@ -2,10 +2,10 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/host/unfinished.h"
 #include "cluster/lab/operator/call_traffic.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
@@ -25,12 +25,12 @@
 
 int leftovers_expect(const struct cluster *c)
 {
-    return unfinished_write(c, UNFINISHED_RUN, (uint64_t)c->began_us, "begun");
+    return retry_note_write(c, RETRY_NOTE_RUN, (uint64_t)c->began_us, "begun");
 }
 
 void leftovers_forget(const struct cluster *c)
 {
-    unfinished_remove(c, UNFINISHED_RUN);
+    retry_note_remove(c, RETRY_NOTE_RUN);
 }
 
 /* -- The keys. -- */
@@ -72,7 +72,7 @@ struct keys {
 
 static void find_keys(struct operator_client *o, const struct cluster *c, struct keys *ret)
 {
-    survey_take(o, c, ASK_MS, &ret->status);
+    status_poll_run(o, c, ASK_MS, &ret->status);
     ret->n = 0;
     ret->all_read = proc_id_some(ret->status.leader);
     if (!ret->all_read) {
@@ -162,7 +162,7 @@ static void end_workload(struct operator_client *o)
 static int undo_run(struct operator_client *o, const struct cluster *c)
 {
     char note[NAME_LEN];
-    TRY(unfinished_read(c, UNFINISHED_RUN, (uint64_t)c->began_us, note, sizeof note));
+    TRY(retry_note_read(c, RETRY_NOTE_RUN, (uint64_t)c->began_us, note, sizeof note));
     const bool killed = note[0] != '\0';
 
     /* A run of release 1.2 leaves no note, nor does one that ended without a quorum. */

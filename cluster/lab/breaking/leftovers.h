@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_BREAKING_LEFTOVERS_H
 #define CLUSTER_LAB_BREAKING_LEFTOVERS_H
 
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 #define LEFTOVERS_RUN_LOCK "run.lock" /* in the cluster's folder; a run holds it while it lives */
 

@@ -2,7 +2,7 @@
 
 #include "cluster/judge/figures/effects.h"
 #include "cluster/lab/operator/tail.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/plural.h"

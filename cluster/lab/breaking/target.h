@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_BREAKING_TARGET_H
 #define CLUSTER_LAB_BREAKING_TARGET_H
 
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 #include "node/base/nearest.h"
 
 /* X(NAME, word, meaning) */

@@ -1,4 +1,4 @@
-#include "cluster/lab/breaking/ended.h"
+#include "cluster/lab/breaking/unexpected_exits.h"
 
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc.h"
@@ -65,7 +65,7 @@ static bool is_known(const struct faults *faults, const char *name)
     return false;
 }
 
-json_t *ended_json(const struct cluster *c, const struct faults *faults)
+json_t *unexpected_exits_json(const struct cluster *c, const struct faults *faults)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < c->topology.procs_n; i++) {
@@ -80,7 +80,8 @@ json_t *ended_json(const struct cluster *c, const struct faults *faults)
     return list;
 }
 
-void ended_text(const json_t *one, char ret[FAULTS_TEXT_LEN], char ret_undo[FAULTS_TEXT_LEN])
+void unexpected_exits_text(const json_t *one, char ret[FAULTS_TEXT_LEN],
+                           char ret_undo[FAULTS_TEXT_LEN])
 {
     const char *name = json_string_value(json_object_get(one, "target"));
     const char *how = json_string_value(json_object_get(one, "how"));
@@ -101,7 +102,7 @@ static bool has_dead_disk(const struct cluster *c, const char *name, bool runs)
     return runs && fs.f_type != FUSE_SUPER_MAGIC;
 }
 
-json_t *ended_disks_json(const struct cluster *c)
+json_t *unexpected_exits_disks_json(const struct cluster *c)
 {
     json_t *list = json_array();
     if (!c->disks || backend_of(c)->away) {

@@ -7,12 +7,12 @@ rehome_library(host
         backend_ssh.c
         build_id.c
         clocks.c
-        delivered.c
+        bundled_files.c
         deploy.c
         descendants.c
         disk_budget.c
         disk_loss.c
-        drift.c
+        clock_drift.c
         fetch.c
         fetchers.c
         loopback.c
@@ -31,7 +31,7 @@ rehome_library(host
         slowdown.c
         ssh_path.c
         state_copy.c
-        unfinished.c
+        retry_note.c
         user_output.c
         user_program.c
         workdir.c
@@ -42,7 +42,7 @@ if(BUILD_TESTING)
     target_link_options(test_backend_ssh PRIVATE -Wl,--wrap=tick_now_us)
 endif()
 rehome_test(clocks USES host)
-rehome_test(drift USES host good_run TIMEOUT 120)
+rehome_test(clock_drift USES host good_run TIMEOUT 120)
 rehome_test(loopback USES host)
 rehome_test(proc USES host)
 rehome_test(ssh_path USES host)

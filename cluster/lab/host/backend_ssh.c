@@ -1,14 +1,14 @@
 #include "cluster/lab/host/backend.h"
 
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/clocks.h"
-#include "cluster/lab/host/delivered.h"
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/shell/subprocess.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -233,7 +233,7 @@ static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, 
         fprintf(out, "delete table inet %s\n", table);
     }
     fprintf(out, "END\n");
-    memory_end(out);
+    memory_text_end(out);
     return text;
 }
 
@@ -300,7 +300,7 @@ static const char *topology_of_vagrant(void)
     static struct subprocess_output output;
     char program[WORKDIR_PATH_MAX];
     const char *const argv[] = {program, NULL};
-    if (!delivered_program("vagrant", "topology", program, sizeof program) ||
+    if (!bundled_files_program("vagrant", "topology", program, sizeof program) ||
         subprocess_run(argv, NULL, "", &output) != ERR_OK) {
         return "vagrant";
     }
@@ -316,7 +316,7 @@ static int ask_vagrant(const struct cluster *c, const char *topology,
     char program[WORKDIR_PATH_MAX];
     const char *const argv[] = {"sh", "-s", "--", program, NULL};
     struct shell_output output = {.code = -1};
-    if (!delivered_program("vagrant", "ssh-config", program, sizeof program)) {
+    if (!bundled_files_program("vagrant", "ssh-config", program, sizeof program)) {
         return outcome_error(OUTCOME_UNREACHABLE, NULL, "vagrant/ssh-config is not installed");
     }
 
@@ -355,7 +355,8 @@ static int remember_vagrant(const struct cluster *c, const struct backend_place 
         TRY(ask_vagrant(c, place->topology, config));
         full.ssh_config = config;
     }
-    if (place->power == NULL && delivered_program("vagrant", "power", program, sizeof program)) {
+    if (place->power == NULL &&
+        bundled_files_program("vagrant", "power", program, sizeof program)) {
         full.power = program;
     }
 

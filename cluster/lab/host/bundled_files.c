@@ -1,4 +1,4 @@
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 
 #include "node/base/nearest.h"
 
@@ -28,7 +28,7 @@ static bool own_folder(const char *kind, char *ret, size_t size)
 {
     static const char *const places[] = {"/../../../../deploy", "/../../../deploy",
                                          "/../share/rehome"};
-    char self[DELIVERED_PATH_MAX];
+    char self[BUNDLED_FILES_PATH_MAX];
     char found[PATH_MAX];
     ssize_t n = readlink("/proc/self/exe", self, sizeof self - 1);
     if (n < 0) {
@@ -58,7 +58,7 @@ static int by_name(const void *a, const void *b)
 }
 
 /* List the .yaml files in ret->folder; none if the folder was not found. */
-static void list(bool found, struct delivered *ret)
+static void list(bool found, struct bundled_files *ret)
 {
     ret->n = 0;
     if (!found) {
@@ -70,7 +70,8 @@ static void list(bool found, struct delivered *ret)
         return;
     }
 
-    for (struct dirent *e = readdir(dir); e != NULL && ret->n < DELIVERED_MAX; e = readdir(dir)) {
+    for (struct dirent *e = readdir(dir); e != NULL && ret->n < BUNDLED_FILES_MAX;
+         e = readdir(dir)) {
         size_t length = strlen(e->d_name);
         if (length > strlen(SUFFIX) && length - strlen(SUFFIX) < NAME_LEN &&
             strcmp(e->d_name + length - strlen(SUFFIX), SUFFIX) == 0) {
@@ -83,29 +84,29 @@ static void list(bool found, struct delivered *ret)
     qsort(ret->names, ret->n, sizeof ret->names[0], by_name);
 }
 
-void delivered_list(const char *kind, struct delivered *ret)
+void bundled_files_list(const char *kind, struct bundled_files *ret)
 {
     list(folder_of(kind, ret->folder, sizeof ret->folder), ret);
 }
 
-void delivered_list_own(const char *kind, struct delivered *ret)
+void bundled_files_list_own(const char *kind, struct bundled_files *ret)
 {
     list(own_folder(kind, ret->folder, sizeof ret->folder) ||
              shared_folder(kind, ret->folder, sizeof ret->folder),
          ret);
 }
 
-void delivered_offer(const char *kind, struct delivered *ret, struct nearest *near)
+void bundled_files_offer(const char *kind, struct bundled_files *ret, struct nearest *near)
 {
-    delivered_list(kind, ret);
+    bundled_files_list(kind, ret);
     for (uint32_t i = 0; i < ret->n; i++) {
         nearest_offer(near, ret->names[i]);
     }
 }
 
-bool delivered_path(const char *kind, const char *name, char *ret_path, size_t size)
+bool bundled_files_path(const char *kind, const char *name, char *ret_path, size_t size)
 {
-    char folder[DELIVERED_PATH_MAX];
+    char folder[BUNDLED_FILES_PATH_MAX];
     size_t length = strlen(name);
     bool whole = length > strlen(SUFFIX) && strcmp(name + length - strlen(SUFFIX), SUFFIX) == 0;
     if (!folder_of(kind, folder, sizeof folder) || strchr(name, '/') != NULL) {
@@ -116,19 +117,19 @@ bool delivered_path(const char *kind, const char *name, char *ret_path, size_t s
     return access(ret_path, R_OK) == 0;
 }
 
-bool delivered_find(const char *kind, const char *name, char *ret_path, size_t size)
+bool bundled_files_find(const char *kind, const char *name, char *ret_path, size_t size)
 {
     struct stat st;
     if (stat(name, &st) == 0 && S_ISREG(st.st_mode)) {
         snprintf(ret_path, size, "%s", name);
         return true;
     }
-    return delivered_path(kind, name, ret_path, size);
+    return bundled_files_path(kind, name, ret_path, size);
 }
 
-bool delivered_program(const char *kind, const char *name, char *ret_path, size_t size)
+bool bundled_files_program(const char *kind, const char *name, char *ret_path, size_t size)
 {
-    char folder[DELIVERED_PATH_MAX];
+    char folder[BUNDLED_FILES_PATH_MAX];
     if (!folder_of(kind, folder, sizeof folder)) {
         return false;
     }

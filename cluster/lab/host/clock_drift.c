@@ -1,7 +1,7 @@
-#include "cluster/lab/host/drift.h"
+#include "cluster/lab/host/clock_drift.h"
 
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/whole_file.h"
 
@@ -14,12 +14,12 @@
 
 /* -- The line. -- */
 
-static int64_t here_us(const struct drift_point *p)
+static int64_t here_us(const struct clock_drift_point *p)
 {
     return p->there_us + p->shift_us;
 }
 
-static int64_t shift_between(const struct drift_point *a, const struct drift_point *b,
+static int64_t shift_between(const struct clock_drift_point *a, const struct clock_drift_point *b,
                              int64_t there_us)
 {
     if (there_us >= b->there_us) {
@@ -30,12 +30,12 @@ static int64_t shift_between(const struct drift_point *a, const struct drift_poi
     return a->shift_us + (int64_t)(share * (double)(b->shift_us - a->shift_us));
 }
 
-int64_t drift_shift_us(const struct drift *d, int64_t boot_us, int64_t there_us,
-                       int64_t otherwise_us)
+int64_t clock_drift_shift_us(const struct clock_drift *d, int64_t boot_us, int64_t there_us,
+                             int64_t otherwise_us)
 {
-    const struct drift_point *later = NULL;
+    const struct clock_drift_point *later = NULL;
     for (uint32_t i = d->n; i > 0; i--) {
-        const struct drift_point *p = &d->points[i - 1];
+        const struct clock_drift_point *p = &d->points[i - 1];
         if (p->boot_us != boot_us) {
             continue;
         }
@@ -47,11 +47,12 @@ int64_t drift_shift_us(const struct drift *d, int64_t boot_us, int64_t there_us,
     return later != NULL ? later->shift_us : otherwise_us;
 }
 
-static void drop_straightest(struct drift *d)
+static void drop_straightest(struct clock_drift *d)
 {
-    struct drift_point *best = d->points;
+    struct clock_drift_point *best = d->points;
     int64_t least_us = INT64_MAX;
-    for (struct drift_point *p = d->points + 1; p < d->points + d->n - DRIFT_POINTS_KEPT; p++) {
+    for (struct clock_drift_point *p = d->points + 1;
+         p < d->points + d->n - CLOCK_DRIFT_POINTS_KEPT; p++) {
         if (p[-1].boot_us != p[1].boot_us) {
             continue;
         }
@@ -67,9 +68,9 @@ static void drop_straightest(struct drift *d)
     memmove(best, best + 1, (size_t)(d->points + d->n - best) * sizeof *best);
 }
 
-static void append(struct drift *d, struct drift_point p)
+static void append(struct clock_drift *d, struct clock_drift_point p)
 {
-    if (d->n == DRIFT_POINTS_MAX) {
+    if (d->n == CLOCK_DRIFT_POINTS_MAX) {
         drop_straightest(d);
     }
     d->points[d->n++] = p;
@@ -78,18 +79,18 @@ static void append(struct drift *d, struct drift_point p)
 /* -- Measurements. -- */
 
 /* How far the shift of a measurement may be off at a later time. */
-static int64_t error_at(const struct drift_measurement *m, int64_t there_us)
+static int64_t error_at(const struct clock_drift_measurement *m, int64_t there_us)
 {
     return m->error_us + margin_drift_us(there_us - m->at.there_us);
 }
 
 /* Draw the line on to `there_us`, where it has the shift of `m`. Half way between two points, a
  * clock can have strayed from the line for half of the time. */
-static void extend(struct drift *d, const struct drift_measurement *m, int64_t there_us)
+static void extend(struct clock_drift *d, const struct clock_drift_measurement *m, int64_t there_us)
 {
-    const struct drift_point from = d->points[d->n - 1];
-    const struct drift_point to = {m->at.boot_us, there_us,
-                                   max(m->at.shift_us, here_us(&from) - there_us)};
+    const struct clock_drift_point from = d->points[d->n - 1];
+    const struct clock_drift_point to = {m->at.boot_us, there_us,
+                                         max(m->at.shift_us, here_us(&from) - there_us)};
     const int64_t ends_us = max(error_at(&d->last, from.there_us), error_at(m, there_us));
 
     margin_raise(&d->margin, here_us(&from), here_us(&to),
@@ -98,7 +99,8 @@ static void extend(struct drift *d, const struct drift_measurement *m, int64_t t
     d->last = *m;
 }
 
-static void begin_boot(struct drift *d, const struct drift_measurement *m, int64_t ahead_us)
+static void begin_boot(struct clock_drift *d, const struct clock_drift_measurement *m,
+                       int64_t ahead_us)
 {
     /* The boot before may have lasted until now. */
     const int64_t now_us = here_us(&m->at);
@@ -114,7 +116,7 @@ static void begin_boot(struct drift *d, const struct drift_measurement *m, int64
 
 /* Narrow `m` by what the last measurement still says, and give it the shift nearest to the last.
  * false: they contradict each other, because one clock stopped for a while; `m` is unchanged. */
-static bool reconcile(const struct drift_measurement *last, struct drift_measurement *m)
+static bool reconcile(const struct clock_drift_measurement *last, struct clock_drift_measurement *m)
 {
     const int64_t aged_us = error_at(last, m->at.there_us);
     const int64_t low_us = max(m->at.shift_us - m->error_us, last->at.shift_us - aged_us);
@@ -128,14 +130,14 @@ static bool reconcile(const struct drift_measurement *last, struct drift_measure
     return true;
 }
 
-static void settle(struct drift *d, struct drift_measurement m, int64_t ahead_us)
+static void settle(struct clock_drift *d, struct clock_drift_measurement m, int64_t ahead_us)
 {
     if (d->n == 0 || m.at.boot_us != d->last.at.boot_us) {
         begin_boot(d, &m, ahead_us);
         return;
     }
 
-    const struct drift_measurement before = d->last;
+    const struct clock_drift_measurement before = d->last;
     const int64_t settled_us = d->points[d->n - 1].there_us;
     if (m.at.there_us + ahead_us <= settled_us) {
         return; /* another command has measured since */
@@ -155,9 +157,9 @@ static void settle(struct drift *d, struct drift_measurement m, int64_t ahead_us
 }
 
 /* Within one boot, the shift changes only by drift, unless one of the two clocks stood still. */
-static void note_jump(struct drift *d, const struct drift_measurement *m)
+static void note_jump(struct clock_drift *d, const struct clock_drift_measurement *m)
 {
-    const struct drift_measurement *before = &d->answered;
+    const struct clock_drift_measurement *before = &d->answered;
     if (m->boot_id == 0 || m->boot_id != before->boot_id) {
         return;
     }
@@ -178,63 +180,64 @@ static void note_jump(struct drift *d, const struct drift_measurement *m)
     }
 
     /* Times are right again from the last point on, once the machine's clock has reached it. */
-    const struct drift_point *last = &d->points[d->n - 1];
+    const struct clock_drift_point *last = &d->points[d->n - 1];
     jump->until_us = last->there_us + max(last->shift_us, m->at.shift_us);
     jump->went_back = jump->went_back || passed_us < 0;
 }
 
-void drift_add(struct drift *d, struct drift_measurement m, int64_t ahead_us)
+void clock_drift_add(struct clock_drift *d, struct clock_drift_measurement m, int64_t ahead_us)
 {
     settle(d, m, ahead_us);
     note_jump(d, &m);
     d->answered = m;
 }
 
-void drift_hold(struct drift *d, int64_t now_us, int64_t wall_us, int64_t ahead_us)
+void clock_drift_hold(struct clock_drift *d, int64_t now_us, int64_t wall_us, int64_t ahead_us)
 {
     ASSERT(d->n > 0);
 
-    struct drift_measurement m = {.at = d->last.at, .error_us = UNKNOWN_US, .wall_us = wall_us};
+    struct clock_drift_measurement m = {
+        .at = d->last.at, .error_us = UNKNOWN_US, .wall_us = wall_us};
     m.at.there_us = now_us - m.at.shift_us;
     settle(d, m, ahead_us);
 }
 
-int64_t drift_age_us(const struct drift *d, int64_t now_us, int64_t wall_us)
+int64_t clock_drift_age_us(const struct clock_drift *d, int64_t now_us, int64_t wall_us)
 {
     return max(now_us - here_us(&d->last.at), wall_us - d->last.wall_us);
 }
 
 /* -- The file. -- */
 
-static struct drift_point point_of(const json_t *list)
+static struct clock_drift_point point_of(const json_t *list)
 {
-    return (struct drift_point){json_integer_value(json_array_get(list, 0)),
-                                json_integer_value(json_array_get(list, 1)),
-                                json_integer_value(json_array_get(list, 2))};
+    return (struct clock_drift_point){json_integer_value(json_array_get(list, 0)),
+                                      json_integer_value(json_array_get(list, 1)),
+                                      json_integer_value(json_array_get(list, 2))};
 }
 
-static json_t *point_json(const struct drift_point *p)
+static json_t *point_json(const struct clock_drift_point *p)
 {
     return json_pack("[I, I, I]", (json_int_t)p->boot_us, (json_int_t)p->there_us,
                      (json_int_t)p->shift_us);
 }
 
-static struct drift_measurement measurement_of(const json_t *o)
+static struct clock_drift_measurement measurement_of(const json_t *o)
 {
-    return (struct drift_measurement){point_of(json_object_get(o, "last")),
-                                      json_integer_value(json_object_get(o, "error_us")),
-                                      json_integer_value(json_object_get(o, "wall_us")),
-                                      json_integer_value(json_object_get(o, "boot_id"))};
+    return (struct clock_drift_measurement){point_of(json_object_get(o, "last")),
+                                            json_integer_value(json_object_get(o, "error_us")),
+                                            json_integer_value(json_object_get(o, "wall_us")),
+                                            json_integer_value(json_object_get(o, "boot_id"))};
 }
 
-static json_t *measurement_json(const struct drift_measurement *m)
+static json_t *measurement_json(const struct clock_drift_measurement *m)
 {
     return json_pack("{s:o, s:I, s:I, s:I}", "last", point_json(&m->at), "error_us",
                      (json_int_t)m->error_us, "wall_us", (json_int_t)m->wall_us, "boot_id",
                      (json_int_t)m->boot_id);
 }
 
-void drift_read(const char *path, struct drift *ret)
+void clock_drift_read(const char *path, struct clock_drift *ret)
 {
     json_t *o = json_load_file(path, 0, NULL);
     const json_t *points = json_object_get(o, "points");
@@ -245,13 +248,13 @@ void drift_read(const char *path, struct drift *ret)
     ret->jump = run_clock_jump_parse(json_text_at(o, "jump"));
     run_clock_margin_parse(json_text_at(o, "margin"), &ret->margin);
 
-    for (; ret->n < json_array_size(points) && ret->n < DRIFT_POINTS_MAX; ret->n++) {
+    for (; ret->n < json_array_size(points) && ret->n < CLOCK_DRIFT_POINTS_MAX; ret->n++) {
         ret->points[ret->n] = point_of(json_array_get(points, ret->n));
     }
     json_decref(o);
 }
 
-enum err drift_write(const char *path, const struct drift *d)
+enum err clock_drift_write(const char *path, const struct clock_drift *d)
 {
     char jump[RUNFILE_META_LEN], margin[RUNFILE_META_LEN];
     json_t *points = json_array();

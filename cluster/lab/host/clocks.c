@@ -1,10 +1,10 @@
 #include "cluster/lab/host/clocks.h"
 
+#include "cluster/judge/recording/external_faults.h"
 #include "cluster/judge/recording/line.h"
-#include "cluster/judge/recording/outside.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/runtime/os/loop.h"
 
@@ -55,11 +55,11 @@ void clocks_read(const struct cluster *c, struct clocks *ret)
     json_decref(list);
 }
 
-static void read_drift(const struct cluster *c, const char *name, struct drift *ret)
+static void read_drift(const struct cluster *c, const char *name, struct clock_drift *ret)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, DRIFT_FILE, name);
-    drift_read(path, ret);
+    clock_drift_read(path, ret);
 }
 
 void clocks_read_for(const struct cluster *c, const char *name, struct clocks *ret)
@@ -70,7 +70,7 @@ void clocks_read_for(const struct cluster *c, const char *name, struct clocks *r
 
 void clocks_describe(const struct cluster *c, struct proc_id id, struct run_clocks *ret)
 {
-    struct drift d;
+    struct clock_drift d;
     read_drift(c, topology_name(&c->topology, id), &d);
     ret->margins[id.v] = d.margin;
     ret->jumps[id.v] = d.jump;
@@ -230,7 +230,7 @@ static int64_t slowed_us(const struct cluster *c, int64_t seconds)
 }
 
 /* Read the drift of a machine for a change. Returns the lock for store_drift, or -1. */
-static int lock_drift(const struct cluster *c, const char *name, struct drift *ret)
+static int lock_drift(const struct cluster *c, const char *name, struct clock_drift *ret)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, DRIFT_FILE ".lock", name);
@@ -245,11 +245,12 @@ static int lock_drift(const struct cluster *c, const char *name, struct drift *r
     return lock;
 }
 
-static int store_drift(const struct cluster *c, const char *name, const struct drift *d, int lock)
+static int store_drift(const struct cluster *c, const char *name, const struct clock_drift *d,
+                       int lock)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, DRIFT_FILE, name);
-    const bool good = lock >= 0 && drift_write(path, d) == ERR_OK;
+    const bool good = lock >= 0 && clock_drift_write(path, d) == ERR_OK;
 
     if (lock >= 0) {
         close(lock);
@@ -264,25 +265,26 @@ static int store_drift(const struct cluster *c, const char *name, const struct d
 static int note_drift(const struct cluster *c, const char *name, int64_t boot_us,
                       const struct clocks_one *one)
 {
-    struct drift d;
+    struct clock_drift d;
     const int64_t ahead_us = slowed_us(c, CLOCKS_AGE_MAX + 1);
     const int lock = lock_drift(c, name, &d);
 
     if (one != NULL) {
         /* A shift that was rounded to zero may be off by twice its uncertainty. */
         const int64_t error_us = one->shift_us == 0 ? 2 * one->known_to_us : one->known_to_us;
-        const struct drift_point at = {boot_us, one->there_us, one->shift_us};
-        drift_add(&d, (struct drift_measurement){at, error_us, tick_wall_us(), one->boot_id},
-                  ahead_us);
+        const struct clock_drift_point at = {boot_us, one->there_us, one->shift_us};
+        clock_drift_add(
+            &d, (struct clock_drift_measurement){at, error_us, tick_wall_us(), one->boot_id},
+            ahead_us);
     } else if (d.n > 0) {
-        drift_hold(&d, tick_now_us(), tick_wall_us(), ahead_us);
+        clock_drift_hold(&d, tick_now_us(), tick_wall_us(), ahead_us);
     }
     return store_drift(c, name, &d, lock);
 }
 
 int clocks_note_went_back(const struct cluster *c, struct proc_id id)
 {
-    struct drift d;
+    struct clock_drift d;
     const char *name = topology_name(&c->topology, id);
     const int lock = lock_drift(c, name, &d);
 
@@ -292,18 +294,18 @@ int clocks_note_went_back(const struct cluster *c, struct proc_id id)
 
 bool clocks_are_due(const struct cluster *c, struct proc_id id, enum clocks_age age)
 {
-    struct drift d;
+    struct clock_drift d;
     read_drift(c, topology_name(&c->topology, id), &d);
 
     /* After a reboot of this machine, the clock of the run is gone. */
-    return d.n > 0 && drift_age_us(&d, tick_now_us(), tick_wall_us()) >= slowed_us(c, age) &&
+    return d.n > 0 && clock_drift_age_us(&d, tick_now_us(), tick_wall_us()) >= slowed_us(c, age) &&
            c->clock == loop_clock();
 }
 
 int clocks_measure_again(const struct cluster *c, struct proc_id id)
 {
     struct clocks_one one;
-    struct drift d;
+    struct clock_drift d;
     const bool answered = measure(c, id, &one);
     read_drift(c, one.name, &d);
 
@@ -380,7 +382,7 @@ const struct clocks_one *clocks_of(const struct clocks *clocks, const char *name
 static int64_t converted_us(const struct clocks *clocks, const struct clocks_one *boot,
                             int64_t there_us)
 {
-    return there_us + drift_shift_us(&clocks->drift, boot->boot_us, there_us, boot->shift_us);
+    return there_us + clock_drift_shift_us(&clocks->drift, boot->boot_us, there_us, boot->shift_us);
 }
 
 int64_t clocks_from_uptime(const struct clocks *clocks, const char *name, const char *uptime,
@@ -502,7 +504,7 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
             json_object_set_new(o, "value2", json_integer(loop_clock()));
         }
         if (boots && json_object_get(o, "text") == NULL) { /* "wiped" says more */
-            json_object_set_new(o, "text", json_string(OUTSIDE_BOOT));
+            json_object_set_new(o, "text", json_string(EXTERNAL_FAULTS_BOOT));
         }
         free(text);
         text = json_dumps(o, JSON_COMPACT);

@@ -5,11 +5,11 @@
  * that counts as zero. The monotonic clock restarts with each boot, so each boot of a machine has
  * its own entry, identified by the boot time. A container that restarts keeps its host's clocks, so
  * it keeps its entry, which notes the restart. Clocks run at different rates, so the monotonic one
- * is measured again and again (drift.h). */
+ * is measured again and again (clock_drift.h). */
 #ifndef CLUSTER_LAB_HOST_CLOCKS_H
 #define CLUSTER_LAB_HOST_CLOCKS_H
 
-#include "cluster/lab/host/drift.h"
+#include "cluster/lab/host/clock_drift.h"
 #include "cluster/lab/host/workdir.h"
 
 #define CLOCKS_MAX     128
@@ -20,7 +20,7 @@ struct clocks_one {
     int64_t boot_us;  /* the machine's boot time: its wall clock when its monotonic one was 0 */
     int64_t here_us;  /* this machine's boot_us at the time of measurement */
     int64_t there_us; /* its monotonic clock at that time; not stored */
-    int64_t boot_id;  /* as in struct drift_measurement; not stored */
+    int64_t boot_id;  /* as in struct clock_drift_measurement; not stored */
     int64_t shift_us; /* add to its monotonic clock to get ours */
     int64_t wall_shift_us; /* the same for its wall clock */
     int64_t known_to_us;   /* the uncertainty of both shifts */
@@ -38,7 +38,7 @@ struct clocks_life {
 struct clocks {
     uint32_t n;
     struct clocks_one at[CLOCKS_MAX];
-    struct drift drift; /* of the machine whose times are to be converted */
+    struct clock_drift drift; /* of the machine whose times are to be converted */
 };
 
 /* The age in seconds, times the slowdown, at which a clock is measured again. */

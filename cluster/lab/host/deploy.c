@@ -3,7 +3,7 @@
 #include "cluster/lab/fault/cut.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/script.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/cti_password.h"
@@ -190,7 +190,7 @@ static char *script(const struct cluster *c, const struct machines_layout *l,
     bool good = put_files(out, c, l, p);
     /* The processes of one machine share these files, so their scripts take turns. */
     fprintf(out, "check && (set -e; umask 077; flock 9; put) 9<'%s'\n", l->programs);
-    memory_end(out);
+    memory_text_end(out);
 
     if (!good) {
         free(text);
@@ -329,7 +329,7 @@ static struct machines_job aside_job(const struct cluster *c, const struct machi
     put_fresh_start(out, l, p->name);
     fprintf(out, ")\n");
 
-    memory_end(out);
+    memory_text_end(out);
     return job;
 }
 
@@ -361,7 +361,7 @@ int deploy_carried(const struct cluster *c, struct proc_id node)
     fprintf(out, "put() {\n");
     const bool good = put_carried(out, c, &l);
     fprintf(out, "sync '%s'\n}\n(set -e; umask 077; flock 9; put) 9<'%s'\n", l.etc, l.programs);
-    memory_end(out);
+    memory_text_end(out);
 
     if (!good) {
         free(job.script);

@@ -1,7 +1,7 @@
 #include "cluster/lab/host/disk_budget.h"
 
 #include "cluster/lab/host/owner.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/call_log.h"
@@ -94,7 +94,7 @@ int disk_budget_write_trimmed(const struct cluster *c, const struct trimmed *t)
         const size_t n = spine_format(&c->topology, &t->carried[i], line);
         (void)fwrite(line, 1, n, out);
     }
-    memory_end(out);
+    memory_text_end(out);
 
     int code = OUTCOME_DONE;
     workdir_path(c, path, sizeof path, "proc/" TRIMMED_FILE);

@@ -3,7 +3,7 @@
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 

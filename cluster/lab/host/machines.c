@@ -5,7 +5,7 @@
 #include "cluster/lab/host/ssh_path.h"
 #include "cluster/lab/shell/subprocess.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
@@ -89,7 +89,7 @@ static int write_config(const struct cluster *c, const char *own)
             "    LogLevel ERROR\n",
             MACHINES_CONNECT_S * slowdown, ALIVE_S * min(slowdown, (uint32_t)ALIVE_MOST));
 
-    memory_end(out);
+    memory_text_end(out);
     return write_file(c, "config", text);
 }
 

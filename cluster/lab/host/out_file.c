@@ -1,6 +1,6 @@
 #include "cluster/lab/host/out_file.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "node/runtime/os/whole_file.h"
 
@@ -39,7 +39,7 @@ static bool write_through(const struct out_file *d, const char *path)
 int out_file_end(struct out_file *d, const char *path)
 {
     struct stat st;
-    memory_end(d->out);
+    memory_text_end(d->out);
 
     char room[PATH_MAX];
     const char *file = out_file_behind(path, room);

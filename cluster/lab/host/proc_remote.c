@@ -3,7 +3,7 @@
 #include "cluster/lab/host/clocks.h"
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/spine.h"

@@ -1,6 +1,6 @@
-#include "cluster/lab/host/unfinished.h"
+#include "cluster/lab/host/retry_note.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
@@ -8,9 +8,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#define FILE_NAME UNFINISHED_FILE "%s"
+#define FILE_NAME RETRY_NOTE_FILE "%s"
 
-int unfinished_write(const struct cluster *c, const char *kind, uint64_t key, const char *text)
+int retry_note_write(const struct cluster *c, const char *kind, uint64_t key, const char *text)
 {
     char path[WORKDIR_PATH_MAX];
     char *note = NULL;
@@ -25,7 +25,7 @@ int unfinished_write(const struct cluster *c, const char *kind, uint64_t key, co
     return code;
 }
 
-int unfinished_read(const struct cluster *c, const char *kind, uint64_t key, char *ret, size_t size)
+int retry_note_read(const struct cluster *c, const char *kind, uint64_t key, char *ret, size_t size)
 {
     char path[WORKDIR_PATH_MAX];
     char *note = NULL;
@@ -50,7 +50,7 @@ int unfinished_read(const struct cluster *c, const char *kind, uint64_t key, cha
     return OUTCOME_DONE;
 }
 
-void unfinished_remove(const struct cluster *c, const char *kind)
+void retry_note_remove(const struct cluster *c, const char *kind)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, FILE_NAME, kind);

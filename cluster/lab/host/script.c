@@ -2,10 +2,10 @@
 
 #include "cluster/lab/fault/network_list.h"
 #include "cluster/lab/fault/userns.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc_remote.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #include <libgen.h>
 #include <string.h>
@@ -88,7 +88,7 @@ static int run_here(const struct cluster *c, struct script *s, FILE *text, const
         }
     }
     fputs("failed=0; for pid; do wait $pid || failed=1; done; exit $failed\n", out);
-    memory_end(out);
+    memory_text_end(out);
 
     enum err err = userns_run(argv, NULL, all, &output);
     free(all);
@@ -109,7 +109,7 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
             size_t length = 0;
             FILE *out = memory_text(&jobs[n].script, &length);
             put_script(out, c, s, (struct proc_id){v}, text);
-            memory_end(out);
+            memory_text_end(out);
             jobs[n++].to.v = v;
         }
     }
@@ -129,9 +129,9 @@ static int run_there(const struct cluster *c, struct script *s, FILE *text, cons
 
 int script_run(const struct cluster *c, struct script *s)
 {
-    char path[DELIVERED_PATH_MAX], what[2 * NAME_LEN];
+    char path[BUNDLED_FILES_PATH_MAX], what[2 * NAME_LEN];
     FILE *text = NULL;
-    if (delivered_program("faults", s->name, path, sizeof path)) {
+    if (bundled_files_program("faults", s->name, path, sizeof path)) {
         text = fopen(path, "re");
     }
     if (text == NULL) {

@@ -1,7 +1,7 @@
 #include "cluster/lab/host/state_copy.h"
 
 #include "cluster/lab/host/machines.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/runtime/os/whole_file.h"
 

@@ -1,7 +1,7 @@
 #include "cluster/lab/host/user_program.h"
 
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/programs.h"
+#include "cluster/judge/recording/run_programs.h"
 #include "cluster/lab/fault/userns.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/descendants.h"
@@ -351,7 +351,8 @@ bool user_program_ended(struct user_program *p)
 
 bool user_program_unstarted(struct user_program *p)
 {
-    return user_program_ended(p) && !p->ending->stopped && programs_is_unstarted(p->ending->code) &&
+    return user_program_ended(p) && !p->ending->stopped &&
+           run_programs_is_unstarted(p->ending->code) &&
            p->ending->at_us - p->began_us <= USER_PROGRAM_START_MS * INT64_C(1000);
 }
 

@@ -5,7 +5,7 @@
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/rootless.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "cluster/web/live/settings.h"

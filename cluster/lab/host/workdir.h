@@ -7,10 +7,10 @@
  *                  before-HASH.yaml   the topology that an edit replaced
  *                  unfinished-KIND    what a command that did not end left for its next try
  *                  trim.room          space that is held back for a trim on a full disk
- *                  changing/          a change of the topology that is not finished (kept.h)
- *                  faults.json        what is broken on purpose at the moment; faults.lock
- *                  page.json          address and token of the live page; every `up` makes it anew
- *                  userns.pid         the process that keeps its user namespace alive
+ *                  changing/          a change of the topology that is not finished
+ *                  (stored_state.h) faults.json        what is broken on purpose at the moment;
+ *                  faults.lock page.json          address and token of the live page; every `up`
+ *                  makes it anew userns.pid         the process that keeps its user namespace alive
  *                  keys/              CURVE keys, 0600
  *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
  *                  ssh/               how its machines are reached, if it has some

@@ -5,5 +5,5 @@ rehome_library(lifecycle
         evict.c
         rebuild.c
         startup.c
-        stopping.c
+        stop_time.c
     USES breaking state)

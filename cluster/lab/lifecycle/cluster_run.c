@@ -5,7 +5,7 @@
 #include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/owner.h"
@@ -18,12 +18,12 @@
 #include "cluster/lab/lifecycle/cluster_down.h"
 #include "cluster/lab/lifecycle/evict.h"
 #include "cluster/lab/lifecycle/startup.h"
-#include "cluster/lab/lifecycle/stopping.h"
-#include "cluster/lab/state/kept.h"
-#include "cluster/lab/state/kept_undo.h"
+#include "cluster/lab/lifecycle/stop_time.h"
+#include "cluster/lab/state/stored_state.h"
+#include "cluster/lab/state/stored_undo.h"
 #include "cluster/site/topology_notes.h"
 #include "cluster/terminal/advice.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
@@ -54,14 +54,14 @@
 
 int cluster_run_topology(const char *name, char *ret_path, size_t size)
 {
-    if (delivered_find("topologies", name, ret_path, size)) {
+    if (bundled_files_find("topologies", name, ret_path, size)) {
         return OUTCOME_DONE;
     }
 
-    struct delivered files;
+    struct bundled_files files;
     struct nearest near = nearest_to(name);
-    delivered_offer("topologies", &files, &near);
-    char examples[DELIVERED_MAX * (NAME_LEN + 2) + 32] = "";
+    bundled_files_offer("topologies", &files, &near);
+    char examples[BUNDLED_FILES_MAX * (NAME_LEN + 2) + 32] = "";
     if (nearest_likely(&near) != NULL) {
         text_add(examples, sizeof examples, "; the nearest bundled example is '%s'", near.best);
     } else {
@@ -131,7 +131,7 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
     char why[CLUSTER_STATUS_WHY_LEN] = "";
     uint32_t led = 0;
     for (uint32_t surveys = 1;; surveys++) {
-        survey_take(o, c, SURVEY_MS, s);
+        status_poll_run(o, c, SURVEY_MS, s);
         led += proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease;
 
         /* Do not list all devices while phones still register: that would slow the leader. */
@@ -144,7 +144,7 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
         TRY(check_interrupt());
 
         struct cluster_status_homes homes;
-        if (!registering && survey_homes(o, c, s, &homes) == ERR_OK &&
+        if (!registering && status_poll_homes(o, c, s, &homes) == ERR_OK &&
             cluster_status_healthy(s, &c->topology, &homes, why)) {
             startup_end(progress, &c->topology, s);
             return check_interrupt(); /* printing those lines may have raised SIGPIPE */
@@ -219,7 +219,7 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
     int code = OUTCOME_DONE;
     bool active = false;
     while (!active && code == OUTCOME_DONE && tick_now_us() < until) {
-        survey_take(o, c, SURVEY_MS, s);
+        status_poll_run(o, c, SURVEY_MS, s);
         active = is_ready_for_b(&c->topology, s);
 
         code = check_none_exited(c);
@@ -250,7 +250,7 @@ static int start_nodes(struct operator_client *o, const struct cluster *c)
     TRY(check_none_exited(c));
 
     struct cluster_status *s = memory_new(1, sizeof *s);
-    survey_take(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
+    status_poll_run(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
     int code = disk_loss_check_quorum(c, s);
     if (code == OUTCOME_DONE) {
         code = disk_loss_regain_quorum(c, s);
@@ -440,13 +440,13 @@ static int follow_kept(const struct cluster_run_options *options, const struct c
     /* Only the first reading told which cluster the file means. Now its phones keep their names. */
     TRY(read_topology(options, &last->topology, c, source));
 
-    const struct kept_edit edit = {.last = last,
-                                   .topology = &c->topology,
-                                   .text = source->text,
-                                   .up = options->bare != NULL ? options->bare : "rehome up",
-                                   .changes = options->changes,
-                                   .quiet = options->quiet};
-    return kept_follow(&edit);
+    const struct stored_edit edit = {.last = last,
+                                     .topology = &c->topology,
+                                     .text = source->text,
+                                     .up = options->bare != NULL ? options->bare : "rehome up",
+                                     .changes = options->changes,
+                                     .quiet = options->quiet};
+    return stored_state_follow(&edit);
 }
 
 /* The same command starts another cluster if the `name` in its file has changed. */
@@ -466,14 +466,14 @@ static int inherit(const struct cluster_run_options *options, struct cluster *c,
                    struct source *source)
 {
     struct cluster *last = NULL;
-    TRY(kept_load(c, &last));
+    TRY(stored_state_load(c, &last));
     if (last == NULL) {
         note_new_name(options, c);
         return backend_remove_all(c, false);
     }
 
     const int code = follow_kept(options, last, c, source);
-    kept_free(&last);
+    stored_state_free(&last);
     return code;
 }
 
@@ -518,7 +518,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     TRY(workdir_room(c->folder, room_mib(&c->topology)));
 
     /* Whatever can be refused comes before the edit of a kept cluster. */
-    TRY(kept_check_readable(c));
+    TRY(stored_state_check_readable(c));
     read_old_block(c);
     TRY(backend_of(c)->reserve(c, &place, ret_fd));
     TRY(sip_address_check_ports(c));
@@ -627,7 +627,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     cluster_down_forget_pids(c);
     faults_print_lasting(c);
     faults_forget(c);
-    stopping_forget(c);
+    stop_time_forget(c);
 
     struct operator_client *o = NULL;
     int code = start_processes(options, c, began_us, &o);
@@ -668,7 +668,7 @@ int cluster_run_up(const struct workdir *h, const struct cluster_run_options *op
         }
 
         char undo[ADVICE_MAX];
-        if (code != OUTCOME_DONE && kept_undo_find(ret, undo)) {
+        if (code != OUTCOME_DONE && stored_undo_find(ret, undo)) {
             outcome_done(undo, "The topology was still changed.");
         }
     }

@@ -5,7 +5,7 @@
 #include "cluster/lab/host/address.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/lifecycle/cluster_down.h"
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 #include "node/config/topology_file.h"
 
 #include <jansson.h>
@@ -29,9 +29,9 @@ struct cluster_run_options {
     bool quiet;
 };
 
-/* Make the folder, the effective topology and the keys, carry any kept state over (kept.h), reserve
- * addresses and make the network; start everything in order; wait until it is healthy. On failure,
- * prints the error and leaves nothing running. */
+/* Make the folder, the effective topology and the keys, carry any kept state over (stored_state.h),
+ * reserve addresses and make the network; start everything in order; wait until it is healthy. On
+ * failure, prints the error and leaves nothing running. */
 MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                               struct cluster *ret);
 /* Lock the workdir until `*ret_lock` is closed. `up` holds the lock from its check for a running

@@ -7,9 +7,9 @@
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/host/state_copy.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
-#include "cluster/lab/state/kept.h"
-#include "cluster/lab/state/kept_commit.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/state/stored_commit.h"
+#include "cluster/lab/state/stored_state.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
@@ -39,7 +39,8 @@ void rebuild_survey(struct rebuild *r)
         return;
     }
 
-    survey_take(r->client, r->cluster, SURVEY_MS * slowdown_of(&r->cluster->topology), &r->status);
+    status_poll_run(r->client, r->cluster, SURVEY_MS * slowdown_of(&r->cluster->topology),
+                    &r->status);
     r->answering = 0;
     PROC_SET_EACH (id, nodes_of(r)) {
         const struct cluster_status_proc *p = &r->status.procs[id.v - 1];
@@ -55,9 +56,9 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
 {
     *ret = (struct rebuild){.cluster = c, .lock = -1};
     TRY(cluster_run_lock(&c->workdir, &ret->lock));
-    TRY(kept_check_readable(c));
+    TRY(stored_state_check_readable(c));
     if (!c->up || !workdir_running(&c->workdir, c->name)) {
-        return kept_commit_resume(c);
+        return stored_commit_resume(c);
     }
 
     /* A node that is taken for dead would not be stopped, and would go on in the old era. */
@@ -143,7 +144,7 @@ static int copy_snapshot(const struct cluster *c, struct proc_id node, uint64_t 
     }
 
     const int code = log.image.index >= index
-                         ? kept_backup_extract(c, &log.image, ret)
+                         ? stored_backup_extract(c, &log.image, ret)
                          : outcome_error(OUTCOME_IO, NULL, "its newest snapshot is missing");
     raft_image_deinit(&log.image);
     return code;
@@ -156,7 +157,7 @@ int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *
     TRY(operator_order(r->client, node, &order, WAIT_MS, &done));
     TRY(wait_until(r, has_snapshot, node, done.value, "the snapshot is not stored yet"));
 
-    char why[KEPT_LOGS_WHY_LEN] = "";
+    char why[STORED_LOGS_WHY_LEN] = "";
     int code = OUTCOME_IO;
     outcome_capture(why, sizeof why);
     for (uint32_t i = 0; i < COPIES && code != OUTCOME_DONE; i++) {
@@ -230,7 +231,7 @@ uint32_t rebuild_fit(const struct cluster *c, struct backup *content)
 }
 
 /* The highest numbers that can still be read anywhere. */
-static int find_reached(const struct rebuild *r, const struct kept_logs *logs,
+static int find_reached(const struct rebuild *r, const struct stored_logs *logs,
                         struct registry_era *ret)
 {
     *ret = registry_era_max(r->seen, logs->carried);
@@ -243,7 +244,7 @@ static int find_reached(const struct rebuild *r, const struct kept_logs *logs,
     }
 
     struct backup *newest = memory_new(1, sizeof *newest);
-    const int code = kept_backup_extract(r->cluster, &logs->newest, newest);
+    const int code = stored_backup_extract(r->cluster, &logs->newest, newest);
     *ret = registry_era_max(*ret, newest->reached);
     free(newest);
     return code;
@@ -266,7 +267,7 @@ static int commit(struct rebuild *r, const struct raft_image *image)
     return code;
 }
 
-int rebuild_write(struct rebuild *r, const struct kept_logs *logs, struct members members,
+int rebuild_write(struct rebuild *r, const struct stored_logs *logs, struct members members,
                   const struct backup *content)
 {
     const struct cluster *c = r->cluster;

@@ -11,9 +11,9 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_REBUILD_H
 #define CLUSTER_LAB_LIFECYCLE_REBUILD_H
 
-#include "cluster/lab/operator/survey.h"
-#include "cluster/lab/state/kept_backup.h"
-#include "cluster/lab/state/kept_logs.h"
+#include "cluster/lab/operator/status_poll.h"
+#include "cluster/lab/state/stored_backup.h"
+#include "cluster/lab/state/stored_logs.h"
 
 struct rebuild {
     const struct cluster *cluster;
@@ -41,7 +41,7 @@ MUST_CHECK int rebuild_stop(struct rebuild *r);
 /* Take out the forwards and settings that the topology has no place for; returns their number. */
 uint32_t rebuild_fit(const struct cluster *c, struct backup *content);
 /* Begin an era above all of `logs` and `content`, with these members. */
-MUST_CHECK int rebuild_write(struct rebuild *r, const struct kept_logs *logs,
+MUST_CHECK int rebuild_write(struct rebuild *r, const struct stored_logs *logs,
                              struct members members, const struct backup *content);
 /* Start these nodes, and fail if those that run are no majority of `members`. With `wait`,
  * return when a leader of the new era holds its lease. */

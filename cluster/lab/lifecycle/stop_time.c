@@ -1,8 +1,8 @@
-#include "cluster/lab/lifecycle/stopping.h"
+#include "cluster/lab/lifecycle/stop_time.h"
 
 #include "cluster/lab/breaking/fault_log.h"
 #include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/unfinished.h"
+#include "cluster/lab/host/retry_note.h"
 #include "node/base/design.h"
 
 #include <inttypes.h>
@@ -29,10 +29,10 @@ static bool has_begun(const struct cluster *c)
     return !workdir_running(&c->workdir, c->name);
 }
 
-int64_t stopping_since(const struct cluster *c)
+int64_t stop_time_since(const struct cluster *c)
 {
     char text[TEXT_LEN];
-    if (unfinished_read(c, UNFINISHED_DOWN, key_of(c), text, sizeof text) != OUTCOME_DONE ||
+    if (retry_note_read(c, RETRY_NOTE_DOWN, key_of(c), text, sizeof text) != OUTCOME_DONE ||
         text[0] == '\0' || !has_begun(c)) {
         return 0;
     }
@@ -41,18 +41,18 @@ int64_t stopping_since(const struct cluster *c)
     return at_us > c->began_us ? at_us : 0;
 }
 
-bool stopping_note(const struct cluster *c, int64_t at_us)
+bool stop_time_note(const struct cluster *c, int64_t at_us)
 {
     char text[TEXT_LEN], unsaid[1];
     snprintf(text, sizeof text, "%" PRId64, at_us);
 
     outcome_capture(unsaid, sizeof unsaid);
-    const int code = unfinished_write(c, UNFINISHED_DOWN, key_of(c), text);
+    const int code = retry_note_write(c, RETRY_NOTE_DOWN, key_of(c), text);
     outcome_capture(NULL, 0);
     return code == OUTCOME_DONE;
 }
 
-void stopping_forget(const struct cluster *c)
+void stop_time_forget(const struct cluster *c)
 {
-    unfinished_remove(c, UNFINISHED_DOWN);
+    retry_note_remove(c, RETRY_NOTE_DOWN);
 }

@@ -3,7 +3,7 @@ rehome_library(operator
         call_traffic.c
         membership.c
         operator.c
-        survey.c
+        status_poll.c
         tail.c
     USES host)
 

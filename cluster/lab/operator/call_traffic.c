@@ -80,7 +80,7 @@ uint32_t call_traffic_dismiss(struct operator_client *o, const struct cluster *c
     }
 
     uint32_t n = 0, at_work = 0;
-    struct msg_op_agent *rows = survey_all_agents(o, s, &n);
+    struct msg_op_agent *rows = status_poll_all_agents(o, s, &n);
     for (uint32_t i = 0; i < n; i++) {
         struct agent_info agent;
         if (!is_at_work(&rows[i]) || !topology_driven(t, rows[i].agent) ||
@@ -111,7 +111,7 @@ static uint32_t agents_at_work(struct operator_client *o,
 {
     uint32_t at_work = 0;
     uint32_t n = 0;
-    struct msg_op_agent *rows = survey_all_agents(o, cluster_status, &n);
+    struct msg_op_agent *rows = status_poll_all_agents(o, cluster_status, &n);
     for (uint32_t i = 0; i < n; i++) {
         at_work += is_at_work(&rows[i]);
     }

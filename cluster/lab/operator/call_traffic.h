@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_OPERATOR_CALL_TRAFFIC_H
 #define CLUSTER_LAB_OPERATOR_CALL_TRAFFIC_H
 
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 #define CALL_TRAFFIC_RESTERS_MAX 64
 

@@ -52,7 +52,7 @@ static void survey_again(struct operator_client *o, const struct cluster *c,
 {
     const enum membership was = members_of(s->members, change->node);
     const uint64_t term = s->term;
-    survey_take(o, c, ASK_MS, s);
+    status_poll_run(o, c, ASK_MS, s);
 
     if (change->tell && proc_id_some(s->leader) && s->term != term) {
         outcome_progress("  %s leads in term %llu", topology_name(&c->topology, s->leader),
@@ -82,7 +82,7 @@ int membership_change(struct operator_client *o, const struct cluster *c,
     const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * slowdown_of(t);
     enum reason reason = REASON_BUSY;
     const char *why = "";
-    survey_take(o, c, ASK_MS, s);
+    status_poll_run(o, c, ASK_MS, s);
 
     for (int64_t busy_us = tick_now_us(); tick_now_us() < until_us && !tick_interrupted();) {
         reason = ask_leader(o, s, change, &why);
@@ -174,7 +174,7 @@ int membership_return(struct operator_client *o, const struct cluster *c, struct
 enum membership membership_of(struct operator_client *o, const struct cluster *c,
                               struct proc_id node)
 {
-    survey_take(o, c, ASK_MS, &cluster_status);
+    status_poll_run(o, c, ASK_MS, &cluster_status);
     return members_of(cluster_status.members, node);
 }
 
@@ -196,7 +196,7 @@ static void drop_spares(struct topology_group *g, struct members members)
 void membership_topology(struct operator_client *o, const struct cluster *c, struct topology *ret)
 {
     *ret = c->topology;
-    survey_take(o, c, ASK_MS * slowdown_of(ret), &cluster_status);
+    status_poll_run(o, c, ASK_MS * slowdown_of(ret), &cluster_status);
     if (members_eq(cluster_status.members, members_first(ret))) {
         return;
     }

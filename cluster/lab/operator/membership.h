@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_OPERATOR_MEMBERSHIP_H
 #define CLUSTER_LAB_OPERATOR_MEMBERSHIP_H
 
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 struct membership_change {
     struct proc_id node;

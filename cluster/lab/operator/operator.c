@@ -3,7 +3,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/runtime/driver.h"
 #include "node/runtime/os/log.h"

@@ -1,7 +1,7 @@
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 #include "cluster/lab/host/proc.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #define PAGES_MAX    512
 #define PAGE_WAIT_MS 2000
 
-void survey_answer(struct cluster_status_proc *p, const struct msg *answer)
+void status_poll_answer(struct cluster_status_proc *p, const struct msg *answer)
 {
     p->state = CLUSTER_STATUS_UP;
     if (answer->kind == MSG_OP_NODE_STATUS) {
@@ -32,8 +32,8 @@ static enum cluster_status_state silent_state(const struct cluster *c, const cha
     return workdir_age_ms(path) < 5000 ? CLUSTER_STATUS_STARTING : CLUSTER_STATUS_HUNG;
 }
 
-void survey_take(struct operator_client *o, const struct cluster *c, uint32_t timeout_ms,
-                 struct cluster_status *ret)
+void status_poll_run(struct operator_client *o, const struct cluster *c, uint32_t timeout_ms,
+                     struct cluster_status *ret)
 {
     const struct topology *t = &c->topology;
     struct operator_ask *asks = memory_new(t->procs_n, sizeof *asks);
@@ -64,7 +64,7 @@ void survey_take(struct operator_client *o, const struct cluster *c, uint32_t ti
     for (uint32_t k = 0; k < n; k++) {
         struct cluster_status_proc *p = &ret->procs[asks[k].to.v - 1];
         if (asks[k].err == ERR_OK) {
-            survey_answer(p, &asks[k].answer);
+            status_poll_answer(p, &asks[k].answer);
         } else {
             p->state = asks[k].err == ERR_UNKNOWN ? CLUSTER_STATUS_DOWN
                                                   : silent_state(c, topology_name(t, asks[k].to));
@@ -75,7 +75,7 @@ void survey_take(struct operator_client *o, const struct cluster *c, uint32_t ti
     cluster_status_total(t, ret);
 
     if (t->cti.drives_n > 0) {
-        struct msg_op_agent *agents = survey_all_agents(o, ret, &n);
+        struct msg_op_agent *agents = status_poll_all_agents(o, ret, &n);
         cluster_status_add_driven(t, agents, n, ret);
         free(agents);
     }
@@ -150,9 +150,9 @@ static enum err list(struct operator_client *o, struct proc_id who, enum op_list
     return err;
 }
 
-enum err survey_devices(struct operator_client *o, struct proc_id node, bool linearizable,
-                        struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
-                        enum reason *ret_reason)
+enum err status_poll_devices(struct operator_client *o, struct proc_id node, bool linearizable,
+                             struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
+                             enum reason *ret_reason)
 {
     struct pages p = {0};
     enum err err = list(o, node, OP_LIST_DEVICES, linearizable, &p);
@@ -163,8 +163,8 @@ enum err survey_devices(struct operator_client *o, struct proc_id node, bool lin
     return err;
 }
 
-enum err survey_calls(struct operator_client *o, struct proc_id who, struct msg_op_call **ret_rows,
-                      uint32_t *ret_n)
+enum err status_poll_calls(struct operator_client *o, struct proc_id who,
+                           struct msg_op_call **ret_rows, uint32_t *ret_n)
 {
     struct pages p = {0};
     enum err err = list(o, who, OP_LIST_CALLS, false, &p);
@@ -173,8 +173,8 @@ enum err survey_calls(struct operator_client *o, struct proc_id who, struct msg_
     return err;
 }
 
-enum err survey_agents(struct operator_client *o, struct proc_id who,
-                       struct msg_op_agent **ret_rows, uint32_t *ret_n)
+enum err status_poll_agents(struct operator_client *o, struct proc_id who,
+                            struct msg_op_agent **ret_rows, uint32_t *ret_n)
 {
     struct pages p = {0};
     enum err err = list(o, who, OP_LIST_AGENTS, false, &p);
@@ -210,7 +210,8 @@ static struct msg_op_call *add_sip_legs(struct operator_client *o, struct proc_i
     struct msg_op_call *legs = NULL;
     uint32_t legs_n = 0;
     uint32_t kept = 0;
-    err_ignore(survey_calls(o, node, &legs, &legs_n), "a node that does not reply adds no legs");
+    err_ignore(status_poll_calls(o, node, &legs, &legs_n),
+               "a node that does not reply adds no legs");
 
     for (uint32_t i = 0; i < legs_n; i++) {
         struct device_info info;
@@ -224,8 +225,8 @@ static struct msg_op_call *add_sip_legs(struct operator_client *o, struct proc_i
     return rows;
 }
 
-struct msg_op_call *survey_all_calls(struct operator_client *o, const struct cluster_status *s,
-                                     uint32_t *ret_n)
+struct msg_op_call *status_poll_all_calls(struct operator_client *o, const struct cluster_status *s,
+                                          uint32_t *ret_n)
 {
     const struct topology *t = operator_topology(o);
     struct msg_op_call *rows = list_all(o, s, OP_LIST_CALLS, sizeof rows[0], ret_n);
@@ -238,8 +239,8 @@ struct msg_op_call *survey_all_calls(struct operator_client *o, const struct clu
     return rows;
 }
 
-struct msg_op_agent *survey_all_agents(struct operator_client *o, const struct cluster_status *s,
-                                       uint32_t *ret_n)
+struct msg_op_agent *status_poll_all_agents(struct operator_client *o,
+                                            const struct cluster_status *s, uint32_t *ret_n)
 {
     return list_all(o, s, OP_LIST_AGENTS, sizeof(struct msg_op_agent), ret_n);
 }
@@ -307,7 +308,7 @@ static enum err count_homes(struct operator_client *o, const struct cluster *c,
     if (cluster_status_away(ret) > 0 || ret->sip_registered > 0) {
         bool busy[DEVICES_MAX + 1] = {false}; /* a fleet reports a call leg on the device */
         uint32_t n = 0;
-        struct msg_op_call *calls = survey_all_calls(o, s, &n);
+        struct msg_op_call *calls = status_poll_all_calls(o, s, &n);
         for (uint32_t i = 0; i < n; i++) {
             busy[calls[i].device.v <= DEVICES_MAX ? calls[i].device.v : 0] = true;
         }
@@ -320,14 +321,15 @@ static enum err count_homes(struct operator_client *o, const struct cluster *c,
     return ERR_OK;
 }
 
-enum err survey_homes(struct operator_client *o, const struct cluster *c,
-                      const struct cluster_status *s, struct cluster_status_homes *ret)
+enum err status_poll_homes(struct operator_client *o, const struct cluster *c,
+                           const struct cluster_status *s, struct cluster_status_homes *ret)
 {
     return count_homes(o, c, s, false, ret);
 }
 
-enum err survey_acknowledged_homes(struct operator_client *o, const struct cluster *c,
-                                   const struct cluster_status *s, struct cluster_status_homes *ret)
+enum err status_poll_acknowledged_homes(struct operator_client *o, const struct cluster *c,
+                                        const struct cluster_status *s,
+                                        struct cluster_status_homes *ret)
 {
     return count_homes(o, c, s, true, ret);
 }

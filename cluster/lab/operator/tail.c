@@ -3,7 +3,7 @@
 #include "cluster/judge/recording/line.h"
 #include "cluster/judge/recording/trimmed.h"
 #include "cluster/lab/host/backend.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"
 #include "node/runtime/raft/raft_image.h"

@@ -2,8 +2,8 @@ rehome_library(query
     SOURCES
         browse.c
         event_text.c
-        look.c
-        look_outage.c
+        cluster_view.c
+        cluster_view_outage.c
         raft_log.c
         raft_show.c
         raft_trace.c

@@ -1,7 +1,7 @@
 #include "cluster/lab/query/browse.h"
 
 #include "cluster/lab/query/label.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/screen.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
@@ -98,10 +98,10 @@ static void list_processes(struct browse *b)
 static void list_calls(struct browse *b)
 {
     uint32_t n = 0;
-    struct msg_op_call *legs = look_calls(b->s, &n);
+    struct msg_op_call *legs = cluster_view_calls(b->s, &n);
     for (uint32_t i = 0; i < n; i++) {
         const struct device_info device =
-            look_device(b->dashboard->site.topology, legs[i].device, "-");
+            cluster_view_device(b->dashboard->site.topology, legs[i].device, "-");
         add(b, legs[i].preserved ? FRAME_BAD : FRAME_PLAIN, legs[i].call.v,
             "%-8s %s calls %s: %s, %lld s%s", label_device(&device), legs[i].from, legs[i].to,
             leg_text((enum leg)legs[i].state), (long long)legs[i].for_us / 1000000,
@@ -233,7 +233,7 @@ static void go_in(struct browse *b)
 
     if (in == BROWSE_CALL) {
         story_free(&b->story);
-        b->story = look_story(b->s, (struct call_id){b->subject});
+        b->story = cluster_view_story(b->s, (struct call_id){b->subject});
     }
     go(b, in);
 }

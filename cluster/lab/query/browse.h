@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_QUERY_BROWSE_H
 #define CLUSTER_LAB_QUERY_BROWSE_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 #include "cluster/lab/query/story.h"
 #include "cluster/terminal/frame.h"
 #include "cluster/web/live/dashboard.h"

@@ -1,10 +1,10 @@
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/query/recorded_run.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/nearest.h"
@@ -39,20 +39,20 @@ static int report_silence(const struct cluster *c)
                          "cluster '%s' is down: no process answers", c->name);
 }
 
-static int ask(struct view *s, enum look_need need)
+static int ask(struct view *s, enum cluster_view_need need)
 {
     TRY(operator_open(&s->cluster, &s->client));
 
     break_settle(&s->cluster);
-    survey_take(s->client, &s->cluster, SURVEY_WAIT_MS, &s->cluster_status);
-    if (!s->cluster_status.any_answered && need >= LOOK_ALIVE) {
+    status_poll_run(s->client, &s->cluster, SURVEY_WAIT_MS, &s->cluster_status);
+    if (!s->cluster_status.any_answered && need >= CLUSTER_VIEW_ALIVE) {
         return report_silence(&s->cluster);
     }
     return OUTCOME_DONE;
 }
 
-int look_open(const struct options_spec *spec, const struct options *o, enum look_need need,
-              struct view *ret)
+int cluster_view_open(const struct options_spec *spec, const struct options *o,
+                      enum cluster_view_need need, struct view *ret)
 {
     if (o->run != NULL) {
         return open_run(o, ret);
@@ -64,25 +64,25 @@ int look_open(const struct options_spec *spec, const struct options *o, enum loo
                              "--run latest");
     }
 
-    if (need > LOOK_NOTHING) {
+    if (need > CLUSTER_VIEW_NOTHING) {
         TRY(workdir_cluster(o->cluster, &ret->cluster));
     }
     if (spec->fits != NULL) {
         TRY(spec->fits(o, &ret->cluster));
     }
-    if (need > LOOK_FILES && (spec->files_suffice == NULL || !spec->files_suffice())) {
+    if (need > CLUSTER_VIEW_FILES && (spec->files_suffice == NULL || !spec->files_suffice())) {
         TRY(ask(ret, need));
     }
     return OUTCOME_DONE;
 }
 
-void look_close(struct view *s)
+void cluster_view_close(struct view *s)
 {
     operator_close(&s->client);
     recorded_run_close(&s->past);
 }
 
-int look_node(const struct view *s, const char *word_or_null, struct proc_id *ret)
+int cluster_view_node(const struct view *s, const char *word_or_null, struct proc_id *ret)
 {
     const struct topology *t = &s->cluster.topology;
     if (word_or_null == NULL) {
@@ -111,7 +111,8 @@ int look_node(const struct view *s, const char *word_or_null, struct proc_id *re
     return OUTCOME_DONE;
 }
 
-struct device_info look_device(const struct topology *t, struct device_id id, const char *none)
+struct device_info cluster_view_device(const struct topology *t, struct device_id id,
+                                       const char *none)
 {
     struct device_info info = {0};
     if (!topology_device(t, id, &info)) {
@@ -120,46 +121,46 @@ struct device_info look_device(const struct topology *t, struct device_id id, co
     return info;
 }
 
-enum err look_devices(struct view *s, struct proc_id node, bool linearizable,
-                      struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
-                      enum reason *ret_reason)
+enum err cluster_view_devices(struct view *s, struct proc_id node, bool linearizable,
+                              struct msg_op_device **ret_rows, uint32_t *ret_n, uint64_t *ret_index,
+                              enum reason *ret_reason)
 {
     if (s->past == NULL) {
-        return survey_devices(s->client, node, linearizable, ret_rows, ret_n, ret_index,
-                              ret_reason);
+        return status_poll_devices(s->client, node, linearizable, ret_rows, ret_n, ret_index,
+                                   ret_reason);
     }
 
     *ret_reason = REASON_NONE;
     return replay_devices(s->past->replay, node, ret_rows, ret_n, ret_index);
 }
 
-void look_homes(struct view *s, struct cluster_status_homes *ret)
+void cluster_view_homes(struct view *s, struct cluster_status_homes *ret)
 {
     if (s->past != NULL) {
         err_ignore(replay_homes(s->past->replay, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
     } else {
-        err_ignore(survey_acknowledged_homes(s->client, &s->cluster, &s->cluster_status, ret),
+        err_ignore(status_poll_acknowledged_homes(s->client, &s->cluster, &s->cluster_status, ret),
                    "*ret then counts no device as registered");
     }
 }
 
-struct msg_op_call *look_calls(struct view *s, uint32_t *ret_n)
+struct msg_op_call *cluster_view_calls(struct view *s, uint32_t *ret_n)
 {
     struct msg_op_call *rows = NULL;
     if (s->past == NULL) {
-        return survey_all_calls(s->client, &s->cluster_status, ret_n);
+        return status_poll_all_calls(s->client, &s->cluster_status, ret_n);
     }
 
     replay_calls(s->past->replay, &rows, ret_n);
     return rows;
 }
 
-struct msg_op_agent *look_agents(struct view *s, uint32_t *ret_n)
+struct msg_op_agent *cluster_view_agents(struct view *s, uint32_t *ret_n)
 {
     struct msg_op_agent *rows = NULL;
     if (s->past == NULL) {
-        return survey_all_agents(s->client, &s->cluster_status, ret_n);
+        return status_poll_all_agents(s->client, &s->cluster_status, ret_n);
     }
 
     replay_agents(s->past->replay, &rows, ret_n);
@@ -175,7 +176,7 @@ static void name_entry(const struct history_outage *o, struct fault *f)
     }
 }
 
-void look_faults(const struct view *s, struct faults *ret)
+void cluster_view_faults(const struct view *s, struct faults *ret)
 {
     if (s->past == NULL) {
         err_ignore(faults_read(&s->cluster, ret) == OUTCOME_DONE ? ERR_OK : ERR_CORRUPT,
@@ -200,7 +201,7 @@ void look_faults(const struct view *s, struct faults *ret)
     }
 }
 
-const char *look_controller_duty(const struct cluster_status_proc *side)
+const char *cluster_view_controller_duty(const struct cluster_status_proc *side)
 {
     switch (side->icm.state) {
     case MDS_STATE_ISOLATED_DISABLED:
@@ -238,12 +239,12 @@ static void read_events(const struct view *s, bool lines, tail_event *each, void
     }
 }
 
-void look_events(const struct view *s, tail_event *each, void *context)
+void cluster_view_events(const struct view *s, tail_event *each, void *context)
 {
     read_events(s, true, each, context);
 }
 
-const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
+const char *cluster_view_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
 {
     char stamp[TICK_STAMP_LEN];
     int64_t wall_us = s->past != NULL
@@ -253,7 +254,7 @@ const char *look_stamp(const struct view *s, int64_t at_us, char *ret, size_t si
     return ret;
 }
 
-json_t *look_add_moment(const struct view *s, json_t *root)
+json_t *cluster_view_add_moment(const struct view *s, json_t *root)
 {
     char stamp[TICK_STAMP_LEN];
     if (s->past != NULL) {
@@ -263,7 +264,7 @@ json_t *look_add_moment(const struct view *s, json_t *root)
     return root;
 }
 
-const char *look_moment(const struct view *s, char *ret, size_t size)
+const char *cluster_view_moment(const struct view *s, char *ret, size_t size)
 {
     const struct recorded_run *p = s->past;
     ret[0] = '\0';
@@ -281,7 +282,7 @@ const char *look_moment(const struct view *s, char *ret, size_t size)
     return ret;
 }
 
-struct device_id look_find_device(const struct topology *t, const char *word)
+struct device_id cluster_view_find_device(const struct topology *t, const char *word)
 {
     struct nearest near = nearest_to(word);
     char best[NAME_LEN];
@@ -320,7 +321,7 @@ static void take_event(void *context, const struct event *e, const char *line)
     story_take(context, e);
 }
 
-struct story *look_story(const struct view *s, struct call_id call)
+struct story *cluster_view_story(const struct view *s, struct call_id call)
 {
     struct story *story = story_new(&s->cluster.topology, call);
     if (call_id_some(call)) {

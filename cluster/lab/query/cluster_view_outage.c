@@ -1,11 +1,11 @@
 /* The events of a running cluster may span days. So the reducer's state is filled from the answers
  * of the processes, and its definitions of service are applied to that. */
-#include "cluster/lab/query/look_outage.h"
+#include "cluster/lab/query/cluster_view_outage.h"
 
 #include "cluster/judge/figures/site_faults.h"
 #include "cluster/judge/figures/site_service.h"
 #include "cluster/lab/query/recorded_run.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #include <stdlib.h>
 
@@ -64,7 +64,7 @@ static void fill_reach(struct site_state *s, const struct view *v, uint64_t up)
     }
 
     struct faults faults;
-    look_faults(v, &faults);
+    cluster_view_faults(v, &faults);
     for (uint32_t i = 0; i < faults.n; i++) {
         apply_fault(s, &faults.at[i]);
     }
@@ -84,7 +84,7 @@ static void fill_devices(struct site_state *s, struct view *v, struct proc_id wh
     uint32_t n = 0;
     uint64_t index = 0;
     enum reason reason = REASON_NONE;
-    err_ignore(survey_devices(v->client, who, false, &rows, &n, &index, &reason),
+    err_ignore(status_poll_devices(v->client, who, false, &rows, &n, &index, &reason),
                "a process that does not reply serves nobody");
 
     /* A fleet reports only how many of its phones are at a branch router. */
@@ -111,7 +111,7 @@ static void fill_devices(struct site_state *s, struct view *v, struct proc_id wh
 static void fill_talks(struct site_state *s, struct view *v)
 {
     uint32_t n = 0;
-    struct msg_op_call *legs = look_calls(v, &n);
+    struct msg_op_call *legs = cluster_view_calls(v, &n);
     for (uint32_t i = 0; i < n; i++) {
         const enum leg state = (enum leg)legs[i].state;
         if (state == LEG_CONNECTED || state == LEG_HOLDING || state == LEG_HELD) {
@@ -127,7 +127,8 @@ static void fill_agents(struct site_state *s, struct view *v, struct proc_id who
     const struct topology *t = s->topology;
     struct msg_op_agent *rows = NULL;
     uint32_t n = 0;
-    err_ignore(survey_agents(v->client, who, &rows, &n), "its agents then count as logged out");
+    err_ignore(status_poll_agents(v->client, who, &rows, &n),
+               "its agents then count as logged out");
 
     for (uint32_t i = 0; i < n; i++) {
         struct site_agent *a = &device_at(s, rows[i].device)->agent;
@@ -182,7 +183,7 @@ static void fill(struct site_state *s, struct view *v)
     site_service_review_numbers(s, v->cluster_status.at_us);
 }
 
-struct site_outage look_outage(struct view *v)
+struct site_outage cluster_view_outage(struct view *v)
 {
     if (v->past != NULL) {
         return site_outage_of(replay_site(v->past->replay));

@@ -2,7 +2,7 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "node/base/minmax.h"
 #include "proto/entry_words.h"
@@ -74,7 +74,7 @@ static const char *state_of(const struct log *log, uint64_t index)
 
 static json_t *command_json(const struct topology *t, const struct msg_op_log_row *r)
 {
-    const struct device_info device = look_device(t, r->device, "?");
+    const struct device_info device = cluster_view_device(t, r->device, "?");
     bool service = r->command == COMMAND_SERVICE_UP || r->command == COMMAND_SERVICE_DOWN;
     return json_pack("{s:s, s:s, s:s?, s:s?, s:s?, s:o, s:o}", "command",
                      command_text((enum command)r->command), "origin", topology_name(t, r->origin),
@@ -218,7 +218,7 @@ void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
 
     if (unread > 0) {
         char next[ADVICE_MAX] = "rehome registrations";
-        (void)advice_add(next, sizeof next, look_device(t, device, "").name);
+        (void)advice_add(next, sizeof next, cluster_view_device(t, device, "").name);
         outcome_progress("the oldest %llu entries are no longer in memory, and were not searched",
                          (unsigned long long)unread);
         outcome_advice("its whole history:", next);

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_QUERY_RAFT_LOG_H
 #define CLUSTER_LAB_QUERY_RAFT_LOG_H
 
-#include "cluster/lab/query/look.h"
+#include "cluster/lab/query/cluster_view.h"
 
 #define RAFT_LOG_TAIL_MAX 1024 /* entries that a node keeps in memory for this command */
 

@@ -44,7 +44,7 @@ static const char *text_of(const json_t *line, const char *key)
 void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, bool json)
 {
     struct trace trace = {.topology = &s->cluster.topology, .node = node, .lines = json_array()};
-    look_events(s, each_event, &trace);
+    cluster_view_events(s, each_event, &trace);
 
     const size_t n = json_array_size(trace.lines);
     const size_t first = n > tail ? n - tail : 0;
@@ -64,8 +64,8 @@ void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, b
     }
 
     if (json) {
-        table_json(look_add_moment(s, json_pack("{s:i, s:I, s:O}", "schema", 1, "earlier",
-                                                (json_int_t)first, "trace", shown)));
+        table_json(cluster_view_add_moment(s, json_pack("{s:i, s:I, s:O}", "schema", 1, "earlier",
+                                                        (json_int_t)first, "trace", shown)));
     }
 
     json_decref(shown);

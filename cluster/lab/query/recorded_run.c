@@ -3,7 +3,7 @@
 #include "cluster/judge/recording/run_figures.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/run_time.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
 

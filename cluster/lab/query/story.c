@@ -1,5 +1,5 @@
 #include "cluster/lab/query/story_parts.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"

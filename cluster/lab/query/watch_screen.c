@@ -1,7 +1,7 @@
 #include "cluster/lab/query/watch_screen.h"
 
+#include "cluster/lab/query/cluster_view.h"
 #include "cluster/lab/query/label.h"
-#include "cluster/lab/query/look.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>
@@ -152,7 +152,7 @@ static void gateways(const struct watch_screen *p, struct frame *f)
                       (unsigned long long)sp->icm.tcd_rows,
                       plural_of(sp->icm.tcd_rows, "record", "records"));
 
-            const char *duty = look_controller_duty(sp);
+            const char *duty = cluster_view_controller_duty(sp);
             if (sp->state == CLUSTER_STATUS_UP && duty[0] != '\0') {
                 const bool serves = sp->icm.state != MDS_STATE_ISOLATED_DISABLED;
                 frame_put(f, bad_unless(serves), "  %s", duty);

@@ -1,7 +1,7 @@
 #include "cluster/lab/softphone/baresip.h"
 
 #include "cluster/lab/host/owner.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <archive.h>
@@ -141,7 +141,7 @@ static char *text_of(const struct file *f, const struct phone *p, size_t *ret_le
     char *text = NULL;
     FILE *out = memory_text(&text, ret_length);
     f->print(p, out);
-    memory_end(out);
+    memory_text_end(out);
     return text;
 }
 

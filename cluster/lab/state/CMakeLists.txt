@@ -1,15 +1,15 @@
 rehome_library(state
     SOURCES
         backup.c
-        kept.c
-        kept_backup.c
-        kept_changes.c
-        kept_commit.c
-        kept_edit.c
-        kept_logs.c
-        kept_raft.c
-        kept_records.c
-        kept_undo.c
+        stored_state.c
+        stored_backup.c
+        stored_changes.c
+        stored_commit.c
+        stored_edit.c
+        stored_logs.c
+        stored_raft.c
+        stored_records.c
+        stored_undo.c
     USES host registry)
 
 rehome_test(backup USES state)

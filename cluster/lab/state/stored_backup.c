@@ -1,14 +1,15 @@
-#include "cluster/lab/state/kept_backup.h"
+#include "cluster/lab/state/stored_backup.h"
 
 #include "cluster/lab/host/out_file.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 
 #include <inttypes.h>
 
 _Static_assert(BACKUP_TAKEN_LEN >= TICK_STAMP_LEN, "a stamp fits");
 
-int kept_backup_extract(const struct cluster *c, const struct raft_image *image, struct backup *ret)
+int stored_backup_extract(const struct cluster *c, const struct raft_image *image,
+                          struct backup *ret)
 {
     struct registry *registry = memory_new(1, sizeof *registry);
     registry_init(registry, &c->topology, (struct registry_watch){.changed = NULL});
@@ -34,7 +35,7 @@ int kept_backup_extract(const struct cluster *c, const struct raft_image *image,
     return OUTCOME_DONE;
 }
 
-int kept_backup_save(const struct backup *b, const char *path)
+int stored_backup_save(const struct backup *b, const char *path)
 {
     struct out_file file;
     char *text = backup_format(b);
@@ -43,9 +44,9 @@ int kept_backup_save(const struct backup *b, const char *path)
     return out_file_end(&file, path);
 }
 
-int kept_backup_save_before(const struct cluster *c, const struct backup *b,
-                            char ret_path[WORKDIR_PATH_MAX])
+int stored_backup_save_before(const struct cluster *c, const struct backup *b,
+                              char ret_path[WORKDIR_PATH_MAX])
 {
     workdir_path(c, ret_path, WORKDIR_PATH_MAX, "before-%" PRIu64 ".backup", b->reached.index);
-    return kept_backup_save(b, ret_path);
+    return stored_backup_save(b, ret_path);
 }

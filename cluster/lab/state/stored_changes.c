@@ -1,6 +1,6 @@
-#include "cluster/lab/state/kept_changes.h"
+#include "cluster/lab/state/stored_changes.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/directory.h"
 #include "node/runtime/cti_password.h"
@@ -160,10 +160,10 @@ static void compare_tables(const char *what, json_t *was, json_t *is, json_t *ch
     json_t *common = names_of(is, was, true);
     json_t *old_order = names_of(was, is, true);
 
-    kept_changes_add(changes, what, "added", names_of(is, was, false));
-    kept_changes_add(changes, what, "removed", names_of(was, is, false));
+    stored_changes_add(changes, what, "added", names_of(is, was, false));
+    stored_changes_add(changes, what, "removed", names_of(was, is, false));
     for (size_t i = 0; i < sizeof hows / sizeof hows[0]; i++) {
-        kept_changes_add(changes, what, hows[i], names_that_differ(common, was, is, hows[i]));
+        stored_changes_add(changes, what, hows[i], names_that_differ(common, was, is, hows[i]));
     }
     if (!json_equal(common, old_order)) {
         add_unnamed(changes, what, "reordered");
@@ -212,7 +212,7 @@ static void compare_settings(const char *was_text, const char *is_text, json_t *
 }
 
 /* A name in another case is another device, although commands find it by either. */
-static void note_new_epochs(const struct kept_edit *edit, json_t *changes)
+static void note_new_epochs(const struct stored_edit *edit, json_t *changes)
 {
     json_t *names = json_array();
     struct device_info was;
@@ -222,7 +222,7 @@ static void note_new_epochs(const struct kept_edit *edit, json_t *changes)
             json_array_append_new(names, json_string(was.name));
         }
     }
-    kept_changes_add(changes, "epochs", "removed", names);
+    stored_changes_add(changes, "epochs", "removed", names);
 }
 
 static json_t *phones_with_new_secrets(const char *keys, const struct topology *t)
@@ -242,12 +242,12 @@ static json_t *phones_with_new_secrets(const char *keys, const struct topology *
     return names;
 }
 
-void kept_changes_secrets(const struct kept_edit *edit, json_t *changes)
+void stored_changes_secrets(const struct stored_edit *edit, json_t *changes)
 {
     char keys[WORKDIR_PATH_MAX];
     workdir_path(edit->last, keys, sizeof keys, "keys");
-    kept_changes_add(changes, "sip_secrets", "changed",
-                     phones_with_new_secrets(keys, edit->topology));
+    stored_changes_add(changes, "sip_secrets", "changed",
+                       phones_with_new_secrets(keys, edit->topology));
 
     const char *is = edit->topology->cti.password;
     char was[CTI_PASSWORD_LEN];
@@ -259,7 +259,7 @@ void kept_changes_secrets(const struct kept_edit *edit, json_t *changes)
     }
 }
 
-json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text)
+json_t *stored_changes_find(const struct stored_edit *edit, const char *kept_text)
 {
     json_t *changes = json_array();
     for (size_t i = 0; i < sizeof tables / sizeof tables[0]; i++) {
@@ -278,7 +278,7 @@ json_t *kept_changes_find(const struct kept_edit *edit, const char *kept_text)
     return changes;
 }
 
-void kept_changes_add(json_t *changes, const char *what, const char *how, json_t *names)
+void stored_changes_add(json_t *changes, const char *what, const char *how, json_t *names)
 {
     if (json_array_size(names) > 0) {
         json_array_append_new(
@@ -287,7 +287,7 @@ void kept_changes_add(json_t *changes, const char *what, const char *how, json_t
     json_decref(names);
 }
 
-const json_t *kept_changes_names(const json_t *changes, const char *what, const char *how)
+const json_t *stored_changes_names(const json_t *changes, const char *what, const char *how)
 {
     for (size_t i = 0; i < json_array_size(changes); i++) {
         const json_t *change = json_array_get(changes, i);
@@ -316,7 +316,7 @@ static void print_one(const json_t *change)
                      json_string_value(json_object_get(change, "how")), line);
 }
 
-void kept_changes_print(const char *cluster, const json_t *changes)
+void stored_changes_print(const char *cluster, const json_t *changes)
 {
     if (json_array_size(changes) == 0) {
         return;

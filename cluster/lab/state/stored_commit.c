@@ -1,9 +1,9 @@
-#include "cluster/lab/state/kept_commit.h"
+#include "cluster/lab/state/stored_commit.h"
 
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/machines.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
@@ -96,13 +96,13 @@ static int finish(const struct cluster *before, const struct topology *now)
     }
 
     /* By a durable rename: after a power cut, step 3 must not run again on processes that ran. */
-    workdir_path(before, from, sizeof from, CHANGING "/" KEPT_EDIT_TOPOLOGY);
+    workdir_path(before, from, sizeof from, CHANGING "/" STORED_EDIT_TOPOLOGY);
     workdir_path(before, to, sizeof to, CHANGING "/done");
     if (whole_file_rename(from, to) != ERR_OK) {
         return failed("move", from);
     }
 
-    kept_commit_discard(before);
+    stored_commit_discard(before);
     return OUTCOME_DONE;
 }
 
@@ -116,8 +116,8 @@ static int write_text(const struct cluster *c, const char *name, const char *tex
     return OUTCOME_DONE;
 }
 
-int kept_commit_make(const struct kept_edit *edit, const char *kept_text,
-                     const struct raft_image *carried_or_null)
+int stored_commit_make(const struct stored_edit *edit, const char *kept_text,
+                       const struct raft_image *carried_or_null)
 {
     const struct cluster *c = edit->last;
     char path[WORKDIR_PATH_MAX];
@@ -132,18 +132,18 @@ int kept_commit_make(const struct kept_edit *edit, const char *kept_text,
     if (carried_or_null != NULL && raft_image_write(path, carried_or_null) != ERR_OK) {
         return failed("write", path);
     }
-    TRY(write_text(c, CHANGING "/" KEPT_EDIT_TOPOLOGY, kept_text));
+    TRY(write_text(c, CHANGING "/" STORED_EDIT_TOPOLOGY, kept_text));
 
-    TRY(write_text(c, KEPT_EDIT_TOPOLOGY, edit->text));
+    TRY(write_text(c, STORED_EDIT_TOPOLOGY, edit->text));
     return finish(c, edit->topology);
 }
 
-int kept_commit_resume(const struct cluster *last)
+int stored_commit_resume(const struct cluster *last)
 {
     char path[WORKDIR_PATH_MAX];
-    workdir_path(last, path, sizeof path, CHANGING "/" KEPT_EDIT_TOPOLOGY);
+    workdir_path(last, path, sizeof path, CHANGING "/" STORED_EDIT_TOPOLOGY);
     if (!exists(path)) {
-        kept_commit_discard(last);
+        stored_commit_discard(last);
         return OUTCOME_DONE;
     }
 
@@ -157,7 +157,7 @@ int kept_commit_resume(const struct cluster *last)
 
     int code = OUTCOME_DONE;
     if (before->topology.hash == last->topology.hash) {
-        kept_commit_discard(last);
+        stored_commit_discard(last);
     } else {
         code = finish(before, &last->topology);
     }
@@ -167,7 +167,7 @@ int kept_commit_resume(const struct cluster *last)
     return code;
 }
 
-void kept_commit_discard(const struct cluster *c)
+void stored_commit_discard(const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, CHANGING);

@@ -1,6 +1,6 @@
-#include "cluster/lab/state/kept_edit.h"
+#include "cluster/lab/state/stored_edit.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 
 /* Other clusters may be kept or up, so every command names this one. */
@@ -11,10 +11,10 @@ static void add_command(char next[ADVICE_MAX], const char *before, const char *c
     (void)advice_add(next, ADVICE_MAX, c->name);
 }
 
-void kept_edit_as_kept(const struct kept_edit *edit, char ret[ADVICE_MAX])
+void stored_edit_as_kept(const struct stored_edit *edit, char ret[ADVICE_MAX])
 {
     char path[WORKDIR_PATH_MAX];
-    workdir_path(edit->last, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    workdir_path(edit->last, path, sizeof path, STORED_EDIT_TOPOLOGY);
 
     ret[0] = '\0';
     add_command(ret, "", edit->up, edit->last);
@@ -22,11 +22,11 @@ void kept_edit_as_kept(const struct kept_edit *edit, char ret[ADVICE_MAX])
     (void)advice_add(ret, ADVICE_MAX, path);
 }
 
-int kept_edit_refuse(const struct kept_edit *edit, const char *then, const char *format, ...)
+int stored_edit_refuse(const struct stored_edit *edit, const char *then, const char *format, ...)
 {
     const struct cluster *c = edit->last;
     char next[ADVICE_MAX];
-    kept_edit_as_kept(edit, next);
+    stored_edit_as_kept(edit, next);
     if (then != NULL) {
         add_command(next, " && ", then, c);
         add_command(next, " && ", "rehome down", c);

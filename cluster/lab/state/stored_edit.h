@@ -1,14 +1,15 @@
-/* kept_edit: a kept cluster and the topology that it is to follow; what the kept_ modules share. */
-#ifndef CLUSTER_LAB_STATE_KEPT_EDIT_H
-#define CLUSTER_LAB_STATE_KEPT_EDIT_H
+/* stored_edit: a kept cluster and the topology that it is to follow; what the stored_ modules
+ * share. */
+#ifndef CLUSTER_LAB_STATE_STORED_EDIT_H
+#define CLUSTER_LAB_STATE_STORED_EDIT_H
 
 #include "cluster/lab/host/workdir.h"
 
 #include <jansson.h>
 
-#define KEPT_EDIT_TOPOLOGY "topology.yaml"
+#define STORED_EDIT_TOPOLOGY "topology.yaml"
 
-struct kept_edit {
+struct stored_edit {
     const struct cluster *last;      /* as it was kept */
     const struct topology *topology; /* the new one */
     const char *text;                /* of the new effective file */
@@ -18,10 +19,10 @@ struct kept_edit {
 };
 
 /* The command that starts the cluster with the topology that it was kept with. */
-void kept_edit_as_kept(const struct kept_edit *edit, char ret[ADVICE_MAX]);
+void stored_edit_as_kept(const struct stored_edit *edit, char ret[ADVICE_MAX]);
 /* Print why the edit cannot be carried over, and return OUTCOME_CONFIG. The advice is to start the
  * cluster as it was kept, type `then` (may be NULL) and take it down; or to destroy it. */
-int kept_edit_refuse(const struct kept_edit *edit, const char *then, const char *format, ...)
+int stored_edit_refuse(const struct stored_edit *edit, const char *then, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
 #endif

@@ -1,7 +1,7 @@
-#include "cluster/lab/state/kept_logs.h"
+#include "cluster/lab/state/stored_logs.h"
 
 #include "cluster/lab/host/state_copy.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -24,7 +24,7 @@ struct reading {
     uint64_t roster;
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
-    struct kept_logs *logs;
+    struct stored_logs *logs;
 };
 
 static int read_carried(struct reading *r)
@@ -55,7 +55,7 @@ static int read_carried(struct reading *r)
 
 /* Keep the image if it is the most up-to-date so far, by the rule of Raft's elections. The caller
  * deinits what `image` holds afterwards. */
-static void offer(struct kept_logs *logs, struct raft_image *image)
+static void offer(struct stored_logs *logs, struct raft_image *image)
 {
     const struct raft_image best = logs->newest;
     logs->term = max(logs->term, image->term);
@@ -183,7 +183,7 @@ static int read_nodes(struct reading *r, uint64_t nodes)
     TRY(read_carried(r));
 
     PROC_SET_EACH (id, nodes) {
-        outcome_capture(r->logs->why[id.v], KEPT_LOGS_WHY_LEN);
+        outcome_capture(r->logs->why[id.v], STORED_LOGS_WHY_LEN);
         const int code = read_node(r, id);
         outcome_capture(NULL, 0);
 
@@ -201,12 +201,12 @@ static int read_nodes(struct reading *r, uint64_t nodes)
     return OUTCOME_DONE;
 }
 
-int kept_logs_read(const struct cluster *c, struct kept_logs **ret)
+int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 {
-    return kept_logs_read_some(c, nodes_of(&c->topology), ret);
+    return stored_logs_read_some(c, nodes_of(&c->topology), ret);
 }
 
-int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_logs **ret)
+int stored_logs_read_some(const struct cluster *c, uint64_t nodes, struct stored_logs **ret)
 {
     struct reading r = {
         .cluster = c, .roster = roster_hash(&c->topology), .logs = memory_new(1, sizeof *r.logs)};
@@ -214,7 +214,7 @@ int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_log
     state_copy_remove(c);
     if (code != OUTCOME_DONE) {
         raft_image_deinit(&r.carried);
-        kept_logs_free(&r.logs);
+        stored_logs_free(&r.logs);
         return code;
     }
 
@@ -230,50 +230,50 @@ int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_log
     return OUTCOME_DONE;
 }
 
-void kept_logs_free(struct kept_logs **logs)
+void stored_logs_free(struct stored_logs **logs)
 {
     raft_image_deinit(&(*logs)->newest);
     free(*logs);
     *logs = NULL;
 }
 
-bool kept_logs_complete(const struct kept_logs *logs, const struct topology *t)
+bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t)
 {
     return members_majority(logs->newest.members, logs->read) ||
            (logs->read | logs->empty) == nodes_of(t);
 }
 
-const char *kept_logs_reasons(const struct kept_logs *logs, const struct topology *t,
-                              uint64_t nodes, char ret[KEPT_LOGS_REASONS_LEN])
+const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,
+                                uint64_t nodes, char ret[STORED_LOGS_REASONS_LEN])
 {
     ret[0] = '\0';
     PROC_SET_EACH (id, nodes) {
         if (logs->why[id.v][0] != '\0') {
-            text_add(ret, KEPT_LOGS_REASONS_LEN, "%s%s: %s", ret[0] != '\0' ? "; " : "",
+            text_add(ret, STORED_LOGS_REASONS_LEN, "%s%s: %s", ret[0] != '\0' ? "; " : "",
                      topology_name(t, id), logs->why[id.v]);
         }
     }
     return ret;
 }
 
-int kept_logs_refuse(const struct kept_logs *logs, const struct topology *t, uint64_t nodes)
+int stored_logs_refuse(const struct stored_logs *logs, const struct topology *t, uint64_t nodes)
 {
-    char reasons[KEPT_LOGS_REASONS_LEN];
+    char reasons[STORED_LOGS_REASONS_LEN];
     if ((nodes & logs->unreadable) != 0) {
         return outcome_error(OUTCOME_IO,
                              "make it readable, or move its folder aside if it is lost for good",
                              "a log that may be sound cannot be read (%s)",
-                             kept_logs_reasons(logs, t, nodes & logs->unreadable, reasons));
+                             stored_logs_reasons(logs, t, nodes & logs->unreadable, reasons));
     }
     if ((nodes & logs->unreached) != 0) {
         return outcome_error(OUTCOME_UNREACHABLE, "bring the machine back, and repeat the command",
                              "a log that may be sound is out of reach (%s)",
-                             kept_logs_reasons(logs, t, nodes & logs->unreached, reasons));
+                             stored_logs_reasons(logs, t, nodes & logs->unreached, reasons));
     }
     return OUTCOME_DONE;
 }
 
-bool kept_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s)
+bool stored_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s)
 {
     char path[WORKDIR_PATH_MAX];
     struct raft_image carried = {.snapshot = NULL};

@@ -1,16 +1,16 @@
-/* kept_logs: finds the state of Raft in the nodes' folders, and changes none. The log of a node
+/* stored_logs: finds the state of Raft in the nodes' folders, and changes none. The log of a node
  * that commits entries meanwhile may be unreadable. */
-#ifndef CLUSTER_LAB_STATE_KEPT_LOGS_H
-#define CLUSTER_LAB_STATE_KEPT_LOGS_H
+#ifndef CLUSTER_LAB_STATE_STORED_LOGS_H
+#define CLUSTER_LAB_STATE_STORED_LOGS_H
 
 #include "cluster/judge/recording/cluster_status.h"
 #include "cluster/lab/host/workdir.h"
 #include "node/runtime/raft/raft_image.h"
 
-#define KEPT_LOGS_WHY_LEN     1024
-#define KEPT_LOGS_REASONS_LEN (4 * KEPT_LOGS_WHY_LEN)
+#define STORED_LOGS_WHY_LEN     1024
+#define STORED_LOGS_REASONS_LEN (4 * STORED_LOGS_WHY_LEN)
 
-struct kept_logs {
+struct stored_logs {
     struct raft_image newest; /* of the most up-to-date log; without a snapshot if none was read */
     uint64_t term;            /* the highest that any node has reached */
     uint64_t generation;      /* likewise */
@@ -18,7 +18,7 @@ struct kept_logs {
     uint64_t ends[PROCS_MAX + 1]; /* by node that was read: the index of its last entry */
     uint64_t read;                /* the nodes whose log was read */
     uint64_t empty;               /* the nodes that have none, and would start without one */
-    char why[PROCS_MAX + 1][KEPT_LOGS_WHY_LEN]; /* by node: why it is in neither set */
+    char why[PROCS_MAX + 1][STORED_LOGS_WHY_LEN]; /* by node: why it is in neither set */
 
     /* These logs were not read, but may be sound. The rest are damaged or gone. */
     uint64_t unreadable; /* reading failed */
@@ -28,22 +28,23 @@ struct kept_logs {
 /* Read what each node would start with: its own log, or the carried state if it has not installed
  * that yet. Fails, and prints the error, only if the carried state cannot be read, or if a copy
  * cannot be written. */
-MUST_CHECK int kept_logs_read(const struct cluster *c, struct kept_logs **ret);
+MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
 /* The same for some of the nodes. */
-MUST_CHECK int kept_logs_read_some(const struct cluster *c, uint64_t nodes, struct kept_logs **ret);
-void kept_logs_free(struct kept_logs **logs);
+MUST_CHECK int stored_logs_read_some(const struct cluster *c, uint64_t nodes,
+                                     struct stored_logs **ret);
+void stored_logs_free(struct stored_logs **logs);
 
 /* Whether `newest` holds every committed entry: a majority of its voters were read, or no node has
  * a log that was not. */
-bool kept_logs_complete(const struct kept_logs *logs, const struct topology *t);
+bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t);
 /* Why the logs of these nodes were not read: "sub1: its log is gone; sub2: …". */
-const char *kept_logs_reasons(const struct kept_logs *logs, const struct topology *t,
-                              uint64_t nodes, char ret[KEPT_LOGS_REASONS_LEN]);
+const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,
+                                uint64_t nodes, char ret[STORED_LOGS_REASONS_LEN]);
 /* Print an error if the log of one of these nodes was not read, but may be sound. */
-MUST_CHECK int kept_logs_refuse(const struct kept_logs *logs, const struct topology *t,
-                                uint64_t nodes);
+MUST_CHECK int stored_logs_refuse(const struct stored_logs *logs, const struct topology *t,
+                                  uint64_t nodes);
 
 /* Whether the leader has not heard of the last recovery or restore; if so, print a warning. */
-bool kept_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s);
+bool stored_logs_warn_of_old_era(const struct cluster *c, const struct cluster_status *s);
 
 #endif

@@ -1,10 +1,10 @@
-#include "cluster/lab/state/kept_raft.h"
+#include "cluster/lab/state/stored_raft.h"
 
 #include "cluster/lab/host/machines.h"
-#include "cluster/lab/state/kept_backup.h"
-#include "cluster/lab/state/kept_changes.h"
-#include "cluster/lab/state/kept_logs.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/state/stored_backup.h"
+#include "cluster/lab/state/stored_changes.h"
+#include "cluster/lab/state/stored_logs.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
 #include "node/registry/registry_carry.h"
@@ -46,29 +46,29 @@ static bool same_demands(const struct topology *a, const struct topology *b)
     return same_groups(a, b);
 }
 
-static int refuse_unread(const struct kept_edit *edit, const struct kept_logs *logs)
+static int refuse_unread(const struct stored_edit *edit, const struct stored_logs *logs)
 {
     const struct topology *kept = &edit->last->topology;
-    TRY(kept_logs_refuse(logs, kept, logs->unreadable));
+    TRY(stored_logs_refuse(logs, kept, logs->unreadable));
 
-    char reasons[KEPT_LOGS_REASONS_LEN];
-    return kept_edit_refuse(edit, NULL,
-                            "the Raft logs of a majority of its voters are needed, and too few "
-                            "can be read (%s)",
-                            kept_logs_reasons(logs, kept, proc_set_all(kept), reasons));
+    char reasons[STORED_LOGS_REASONS_LEN];
+    return stored_edit_refuse(edit, NULL,
+                              "the Raft logs of a majority of its voters are needed, and too few "
+                              "can be read (%s)",
+                              stored_logs_reasons(logs, kept, proc_set_all(kept), reasons));
 }
 
 /* -- The members. -- */
 
-static int refuse_voter(const struct kept_edit *edit, const char *name, const char *fate)
+static int refuse_voter(const struct stored_edit *edit, const char *name, const char *fate)
 {
     char remove[ADVICE_MAX] = "rehome raft remove";
     (void)advice_add(remove, sizeof remove, name);
-    return kept_edit_refuse(edit, remove, "%s is a Raft voter, and %s", name, fate);
+    return stored_edit_refuse(edit, remove, "%s is a Raft voter, and %s", name, fate);
 }
 
 /* The stored members that stay, under their new ids. */
-static int keep_members(const struct kept_edit *edit, struct members stored, struct members *ret)
+static int keep_members(const struct stored_edit *edit, struct members stored, struct members *ret)
 {
     const struct cluster *c = edit->last;
     *ret = (struct members){0};
@@ -95,7 +95,7 @@ static int keep_members(const struct kept_edit *edit, struct members stored, str
 
 /* Add the nodes that the edit declares members, as at a first start. A node that `raft remove`
  * made a spare stays one as long as its line is the same. */
-static struct members add_members(const struct kept_edit *edit, struct members m)
+static struct members add_members(const struct stored_edit *edit, struct members m)
 {
     const struct topology *kept = &edit->last->topology;
     PROC_SET_EACH (id, proc_set_all(edit->topology)) {
@@ -112,11 +112,11 @@ static struct members add_members(const struct kept_edit *edit, struct members m
     return m;
 }
 
-static int refuse_members(const struct kept_edit *edit, struct members m, const char *problem)
+static int refuse_members(const struct stored_edit *edit, struct members m, const char *problem)
 {
     char names[MEMBERS_NAMES_LEN];
-    return kept_edit_refuse(edit, "rehome raft members", "with the Raft members %s, %s",
-                            members_names(edit->topology, m.voters | m.standbys, names), problem);
+    return stored_edit_refuse(edit, "rehome raft members", "with the Raft members %s, %s",
+                              members_names(edit->topology, m.voters | m.standbys, names), problem);
 }
 
 /* The names of the nodes in `set` of `t` that are not in `other_set` of `other`. */
@@ -132,12 +132,12 @@ static json_t *names_only_in(const struct topology *t, uint64_t set, const struc
     return names;
 }
 
-static void note_members(const struct kept_edit *edit, const char *what, uint64_t was, uint64_t is,
-                         json_t *changes)
+static void note_members(const struct stored_edit *edit, const char *what, uint64_t was,
+                         uint64_t is, json_t *changes)
 {
     const struct topology *kept = &edit->last->topology;
-    kept_changes_add(changes, what, "added", names_only_in(edit->topology, is, kept, was));
-    kept_changes_add(changes, what, "removed", names_only_in(kept, was, edit->topology, is));
+    stored_changes_add(changes, what, "added", names_only_in(edit->topology, is, kept, was));
+    stored_changes_add(changes, what, "removed", names_only_in(kept, was, edit->topology, is));
 }
 
 /* -- The registry. -- */
@@ -152,7 +152,7 @@ static void note_forwards(const struct registry *was, const struct registry *is,
             json_array_append_new(numbers, json_string(info.number));
         }
     }
-    kept_changes_add(changes, "forwards", "removed", numbers);
+    stored_changes_add(changes, "forwards", "removed", numbers);
 
     /* Such a forward stays, because a forward may lead to any number. */
     json_t *orphans = json_array();
@@ -162,10 +162,10 @@ static void note_forwards(const struct registry *was, const struct registry *is,
             json_array_append_new(orphans, json_sprintf("%s to %s", f->number, f->to));
         }
     }
-    kept_changes_add(changes, "forward_targets", "removed", orphans);
+    stored_changes_add(changes, "forward_targets", "removed", orphans);
 }
 
-static int carry_registry(const struct kept_edit *edit, const struct raft_image *stored,
+static int carry_registry(const struct stored_edit *edit, const struct raft_image *stored,
                           json_t *changes, struct raft_image *carried)
 {
     struct registry *was = memory_new(1, sizeof *was);
@@ -189,11 +189,11 @@ static int carry_registry(const struct kept_edit *edit, const struct raft_image 
     return OUTCOME_DONE;
 }
 
-static int carry(const struct kept_edit *edit, const struct kept_logs *logs, bool same_start,
+static int carry(const struct stored_edit *edit, const struct stored_logs *logs, bool same_start,
                  json_t *changes, struct raft_image *ret)
 {
     const struct raft_image *stored = &logs->newest;
-    if (!kept_logs_complete(logs, &edit->last->topology)) {
+    if (!stored_logs_complete(logs, &edit->last->topology)) {
         return refuse_unread(edit, logs);
     }
     if (stored->snapshot == NULL) {
@@ -224,8 +224,8 @@ static int carry(const struct kept_edit *edit, const struct kept_logs *logs, boo
     return carry_registry(edit, stored, changes, ret);
 }
 
-int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_image *ret_carried,
-                    struct backup *ret_before)
+int stored_raft_carry(const struct stored_edit *edit, json_t *changes,
+                      struct raft_image *ret_carried, struct backup *ret_before)
 {
     const struct topology *kept = &edit->last->topology;
 
@@ -237,13 +237,13 @@ int kept_raft_carry(const struct kept_edit *edit, json_t *changes, struct raft_i
         return OUTCOME_DONE;
     }
 
-    struct kept_logs *logs = NULL;
-    TRY(kept_logs_read(edit->last, &logs));
+    struct stored_logs *logs = NULL;
+    TRY(stored_logs_read(edit->last, &logs));
 
     int code = carry(edit, logs, same_start, changes, ret_carried);
     if (code == OUTCOME_DONE && ret_carried->snapshot != NULL) {
-        code = kept_backup_extract(edit->last, &logs->newest, ret_before);
+        code = stored_backup_extract(edit->last, &logs->newest, ret_before);
     }
-    kept_logs_free(&logs);
+    stored_logs_free(&logs);
     return code;
 }

@@ -1,4 +1,4 @@
-#include "cluster/lab/state/kept_records.h"
+#include "cluster/lab/state/stored_records.h"
 
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/state_copy.h"
@@ -27,7 +27,7 @@ static const char *database_of(const struct topology_proc *p)
 /* -- Sides that go, or become another. -- */
 
 /* What the edit does to a side that its records cannot follow; NULL: nothing. */
-static const char *fate_of(const struct kept_edit *edit, struct proc_id id)
+static const char *fate_of(const struct stored_edit *edit, struct proc_id id)
 {
     const struct topology *kept = &edit->last->topology;
     const struct topology_proc *was = topology_proc_of(kept, id);
@@ -60,7 +60,7 @@ static int count_records(const struct cluster *c, struct proc_id id, uint64_t *r
     return OUTCOME_DONE;
 }
 
-static int check_side(const struct kept_edit *edit, struct proc_id id, const char *fate)
+static int check_side(const struct stored_edit *edit, struct proc_id id, const char *fate)
 {
     const struct topology_proc *p = topology_proc_of(&edit->last->topology, id);
     char why[WHY_LEN] = "";
@@ -76,22 +76,23 @@ static int check_side(const struct kept_edit *edit, struct proc_id id, const cha
                              p->name, why);
     }
     if (code != OUTCOME_DONE) {
-        return kept_edit_refuse(edit, NULL, "%s %s, but may hold call records (%s)", p->name, fate,
-                                why);
+        return stored_edit_refuse(edit, NULL, "%s %s, but may hold call records (%s)", p->name,
+                                  fate, why);
     }
     if (n > 0 && p->kind == PROC_PG) {
-        return kept_edit_refuse(edit, "rehome traffic off",
-                                "%s %s, but holds %" PRIu64 " %s that no controller has confirmed",
-                                p->name, fate, n, plural_of(n, "record", "records"));
+        return stored_edit_refuse(edit, "rehome traffic off",
+                                  "%s %s, but holds %" PRIu64
+                                  " %s that no controller has confirmed",
+                                  p->name, fate, n, plural_of(n, "record", "records"));
     }
     if (n > 0) {
-        return kept_edit_refuse(edit, NULL, "%s %s, but holds %" PRIu64 " call %s", p->name, fate,
-                                n, plural_of(n, "record", "records"));
+        return stored_edit_refuse(edit, NULL, "%s %s, but holds %" PRIu64 " call %s", p->name, fate,
+                                  n, plural_of(n, "record", "records"));
     }
     return OUTCOME_DONE;
 }
 
-int kept_records_check(const struct kept_edit *edit)
+int stored_records_check(const struct stored_edit *edit)
 {
     const uint64_t sides = sides_of(&edit->last->topology);
     PROC_SET_EACH (id, sides) {
@@ -143,12 +144,12 @@ static int pin_there(const struct cluster *c, struct proc_id id)
         id,
         "db='%s/%s/%s'\n"
         "[ \"$(cat '%s/cluster' 2>/dev/null)\" != '%s' ] || [ ! -e \"$db\" ] ||"
-        " '%s/%s' --pin \"$db\" '%s/" KEPT_EDIT_TOPOLOGY "'",
+        " '%s/%s' --pin \"$db\" '%s/" STORED_EDIT_TOPOLOGY "'",
         l.state, p->name, database_of(p), l.etc, l.owner, l.programs, proc_program(p->kind), l.etc);
     return machines_do(c, job, MACHINES_COMMAND_MS, "rewrite them", NULL);
 }
 
-static int pin_side(const struct kept_edit *edit, struct proc_id id)
+static int pin_side(const struct stored_edit *edit, struct proc_id id)
 {
     const struct cluster *c = edit->last;
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
@@ -159,7 +160,7 @@ static int pin_side(const struct kept_edit *edit, struct proc_id id)
 
     if (code != OUTCOME_DONE) {
         char next[ADVICE_MAX];
-        kept_edit_as_kept(edit, next);
+        stored_edit_as_kept(edit, next);
         return outcome_error((enum outcome)code, next,
                              "the records of %s cannot be carried over (%s); the cluster keeps "
                              "its earlier topology",
@@ -168,7 +169,7 @@ static int pin_side(const struct kept_edit *edit, struct proc_id id)
     return OUTCOME_DONE;
 }
 
-int kept_records_pin(const struct kept_edit *edit)
+int stored_records_pin(const struct stored_edit *edit)
 {
     const struct topology *kept = &edit->last->topology;
     if (roster_hash(kept) == roster_hash(edit->topology) && keeps_agents(kept, edit->topology)) {

@@ -1,14 +1,14 @@
-#include "cluster/lab/state/kept.h"
+#include "cluster/lab/state/stored_state.h"
 
 #include "cluster/judge/recording/budget.h"
 #include "cluster/lab/host/machines.h"
-#include "cluster/lab/host/unfinished.h"
-#include "cluster/lab/state/kept_changes.h"
-#include "cluster/lab/state/kept_commit.h"
-#include "cluster/lab/state/kept_raft.h"
-#include "cluster/lab/state/kept_records.h"
-#include "cluster/lab/state/kept_undo.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/state/stored_changes.h"
+#include "cluster/lab/state/stored_commit.h"
+#include "cluster/lab/state/stored_raft.h"
+#include "cluster/lab/state/stored_records.h"
+#include "cluster/lab/state/stored_undo.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
@@ -16,10 +16,10 @@
 
 #include <errno.h>
 
-int kept_check_readable(const struct cluster *c)
+int stored_state_check_readable(const struct cluster *c)
 {
-    static const char *const names[] = {"cluster.json", KEPT_EDIT_TOPOLOGY, BUDGET_FILE,
-                                        "ssh/machines.json", (UNFINISHED_FILE UNFINISHED_EDIT)};
+    static const char *const names[] = {"cluster.json", STORED_EDIT_TOPOLOGY, BUDGET_FILE,
+                                        "ssh/machines.json", (RETRY_NOTE_FILE RETRY_NOTE_EDIT)};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         char path[WORKDIR_PATH_MAX];
         workdir_path(c, path, sizeof path, "%s", names[i]);
@@ -28,10 +28,10 @@ int kept_check_readable(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-int kept_load(const struct cluster *c, struct cluster **ret_last)
+int stored_state_load(const struct cluster *c, struct cluster **ret_last)
 {
     char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    workdir_path(c, path, sizeof path, STORED_EDIT_TOPOLOGY);
 
     char unsaid[1];
     struct cluster *last = memory_new(1, sizeof *last);
@@ -49,7 +49,7 @@ int kept_load(const struct cluster *c, struct cluster **ret_last)
 
     /* The new file would pass for the one under which the state was stored. */
     if (code == OUTCOME_CONFIG && workdir_started_otherwise(last, &c->topology)) {
-        kept_free(&last);
+        stored_state_free(&last);
         return outcome_error(OUTCOME_CONFIG,
                              "put that file back; a recorded run of the last start has a copy",
                              "%s is missing or damaged, so the kept cluster '%s' cannot follow "
@@ -58,14 +58,14 @@ int kept_load(const struct cluster *c, struct cluster **ret_last)
     }
 
     if (code != OUTCOME_DONE) {
-        kept_commit_discard(c);
-        kept_free(&last);
+        stored_commit_discard(c);
+        stored_state_free(&last);
     }
     *ret_last = last;
     return OUTCOME_DONE;
 }
 
-void kept_free(struct cluster **last)
+void stored_state_free(struct cluster **last)
 {
     topology_deinit(&(*last)->topology);
     free(*last);
@@ -86,34 +86,34 @@ static void close_shells(const struct cluster *last)
 }
 
 /* The caller deinits `carried`, also after an error. */
-static int check_and_commit(const struct kept_edit *edit, const char *kept_text, json_t *changes,
+static int check_and_commit(const struct stored_edit *edit, const char *kept_text, json_t *changes,
                             struct raft_image *carried, struct backup *before)
 {
-    TRY(kept_raft_carry(edit, changes, carried, before));
-    TRY(kept_records_check(edit));
+    TRY(stored_raft_carry(edit, changes, carried, before));
+    TRY(stored_records_check(edit));
     if (tick_interrupted()) {
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
     }
 
-    TRY(kept_records_pin(edit));
-    TRY(kept_undo_prepare(edit, kept_text, changes, before));
-    return kept_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
+    TRY(stored_records_pin(edit));
+    TRY(stored_undo_prepare(edit, kept_text, changes, before));
+    return stored_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
 }
 
-static void report(const struct kept_edit *edit, json_t *changes)
+static void report(const struct stored_edit *edit, json_t *changes)
 {
-    kept_changes_secrets(edit, changes);
+    stored_changes_secrets(edit, changes);
     if (!edit->quiet) {
-        kept_changes_print(edit->last->name, changes);
+        stored_changes_print(edit->last->name, changes);
     }
     if (edit->changes != NULL) {
         json_array_extend(edit->changes, changes);
     }
 }
 
-static int follow(const struct kept_edit *edit, const char *kept_text)
+static int follow(const struct stored_edit *edit, const char *kept_text)
 {
-    json_t *changes = kept_changes_find(edit, kept_text);
+    json_t *changes = stored_changes_find(edit, kept_text);
     struct raft_image carried = {.snapshot = NULL};
     struct backup *before = memory_new(1, sizeof *before);
     const int code = check_and_commit(edit, kept_text, changes, &carried, before);
@@ -128,9 +128,9 @@ static int follow(const struct kept_edit *edit, const char *kept_text)
     return code;
 }
 
-int kept_follow(const struct kept_edit *edit)
+int stored_state_follow(const struct stored_edit *edit)
 {
-    TRY(kept_commit_resume(edit->last));
+    TRY(stored_commit_resume(edit->last));
     if (edit->topology->hash == edit->last->topology.hash) {
         json_t *changes = json_array();
         report(edit, changes);
@@ -141,7 +141,7 @@ int kept_follow(const struct kept_edit *edit)
     char path[WORKDIR_PATH_MAX];
     char *kept_text = NULL;
     size_t length = 0;
-    workdir_path(edit->last, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    workdir_path(edit->last, path, sizeof path, STORED_EDIT_TOPOLOGY);
     if (whole_file_read(path, &kept_text, &length) != ERR_OK) {
         return outcome_error(OUTCOME_IO, NULL, "cannot read %s: %s", path, strerror(errno));
     }

@@ -1,16 +1,16 @@
-#include "cluster/lab/state/kept_undo.h"
+#include "cluster/lab/state/stored_undo.h"
 
-#include "cluster/lab/host/unfinished.h"
-#include "cluster/lab/state/kept_backup.h"
-#include "cluster/lab/state/kept_changes.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/state/stored_backup.h"
+#include "cluster/lab/state/stored_changes.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/config/topology_file.h"
 
 #include <errno.h>
 #include <inttypes.h>
 
-static void add_step(const struct kept_edit *edit, char undo[ADVICE_MAX], const char *command,
+static void add_step(const struct stored_edit *edit, char undo[ADVICE_MAX], const char *command,
                      const char *argument_or_null)
 {
     text_add(undo, ADVICE_MAX, "%s%s --cluster", undo[0] != '\0' ? " && " : "", command);
@@ -21,7 +21,7 @@ static void add_step(const struct kept_edit *edit, char undo[ADVICE_MAX], const 
 }
 
 /* `down` also succeeds if the cluster is down, as it is after an `up` that failed. */
-static void add_restart(const struct kept_edit *edit, char undo[ADVICE_MAX], const char *topology)
+static void add_restart(const struct stored_edit *edit, char undo[ADVICE_MAX], const char *topology)
 {
     add_step(edit, undo, "rehome down", NULL);
     add_step(edit, undo, edit->up, "--topology");
@@ -29,10 +29,11 @@ static void add_restart(const struct kept_edit *edit, char undo[ADVICE_MAX], con
 }
 
 /* The old topology would be refused while a node that it lacks has a vote. */
-static void add_removals(const struct kept_edit *edit, char undo[ADVICE_MAX], const json_t *voters)
+static void add_removals(const struct stored_edit *edit, char undo[ADVICE_MAX],
+                         const json_t *voters)
 {
     char path[WORKDIR_PATH_MAX];
-    workdir_path(edit->last, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    workdir_path(edit->last, path, sizeof path, STORED_EDIT_TOPOLOGY);
     add_restart(edit, undo, path);
 
     for (size_t i = 0; i < json_array_size(voters); i++) {
@@ -40,8 +41,8 @@ static void add_removals(const struct kept_edit *edit, char undo[ADVICE_MAX], co
     }
 }
 
-int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text, const json_t *changes,
-                      const struct backup *registry)
+int stored_undo_prepare(const struct stored_edit *edit, const char *kept_text,
+                        const json_t *changes, const struct backup *registry)
 {
     const struct cluster *c = edit->last;
     char undo[ADVICE_MAX] = "";
@@ -51,22 +52,22 @@ int kept_undo_prepare(const struct kept_edit *edit, const char *kept_text, const
         return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
-    const json_t *voters = kept_changes_names(changes, "voters", "added");
+    const json_t *voters = stored_changes_names(changes, "voters", "added");
     if (voters != NULL) {
         add_removals(edit, undo, voters);
     }
     add_restart(edit, undo, path);
 
-    if (kept_changes_names(changes, "forwards", "removed") != NULL) {
-        TRY(kept_backup_save_before(c, registry, path));
+    if (stored_changes_names(changes, "forwards", "removed") != NULL) {
+        TRY(stored_backup_save_before(c, registry, path));
         add_step(edit, undo, "rehome raft restore", path);
     }
-    return unfinished_write(c, UNFINISHED_EDIT, edit->topology->hash, undo);
+    return retry_note_write(c, RETRY_NOTE_EDIT, edit->topology->hash, undo);
 }
 
-bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
+bool stored_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
 {
-    if (unfinished_read(c, UNFINISHED_EDIT, c->topology.hash, ret, ADVICE_MAX) != OUTCOME_DONE ||
+    if (retry_note_read(c, RETRY_NOTE_EDIT, c->topology.hash, ret, ADVICE_MAX) != OUTCOME_DONE ||
         ret[0] == '\0') {
         return false;
     }
@@ -74,7 +75,7 @@ bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
     /* Only the file tells whether the commit was reached. */
     char path[WORKDIR_PATH_MAX];
     struct topology *stored = memory_new(1, sizeof *stored);
-    workdir_path(c, path, sizeof path, KEPT_EDIT_TOPOLOGY);
+    workdir_path(c, path, sizeof path, STORED_EDIT_TOPOLOGY);
     const bool made =
         topology_file_load(path, NULL, stored) == ERR_OK && stored->hash == c->topology.hash;
 
@@ -83,7 +84,7 @@ bool kept_undo_find(const struct cluster *c, char ret[ADVICE_MAX])
     return made;
 }
 
-void kept_undo_forget(const struct cluster *c)
+void stored_undo_forget(const struct cluster *c)
 {
-    unfinished_remove(c, UNFINISHED_EDIT);
+    retry_note_remove(c, RETRY_NOTE_EDIT);
 }

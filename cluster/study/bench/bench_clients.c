@@ -3,7 +3,7 @@
 #include "cluster/lab/operator/tail.h"
 #include "cluster/study/bench/bench.h"
 #include "cluster/study/bench/bench_site.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"

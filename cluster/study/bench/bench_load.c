@@ -1,6 +1,6 @@
 #include "cluster/study/bench/bench_load.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/percentile.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/runtime/os/cleanup.h"
@@ -109,7 +109,7 @@ void bench_site_await(struct bench_site *site, bench_site_holds *is, const char 
 {
     const int64_t until_us = tick_now_us() + (int64_t)WAIT_MS * 1000;
     for (;;) {
-        survey_take(site->client, &site->cluster, SURVEY_MS, &site->cluster_status);
+        status_poll_run(site->client, &site->cluster, SURVEY_MS, &site->cluster_status);
         if (tick_interrupted()) {
             exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
         }

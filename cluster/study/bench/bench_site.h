@@ -3,7 +3,7 @@
 #ifndef CLUSTER_STUDY_BENCH_BENCH_SITE_H
 #define CLUSTER_STUDY_BENCH_BENCH_SITE_H
 
-#include "cluster/lab/operator/survey.h"
+#include "cluster/lab/operator/status_poll.h"
 
 struct bench_site_size {
     uint32_t phones;

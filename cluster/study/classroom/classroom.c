@@ -11,7 +11,7 @@
 #include "cluster/sim/sim_world.h"
 #include "cluster/study/classroom/classroom_script.h"
 #include "cluster/study/classroom/course.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
@@ -236,7 +236,7 @@ static json_t *text_of(const struct scenario *scenario, const char *digest)
         "it.\n# The build that saved it plays it to the digest %s.\n",
         digest);
     scenario_file_print(out, scenario);
-    memory_end(out);
+    memory_text_end(out);
 
     json_t *json = json_text_of(text);
     free(text);

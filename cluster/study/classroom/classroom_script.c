@@ -3,7 +3,7 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/number.h"
 
 #include <string.h>
@@ -99,7 +99,7 @@ int classroom_script_read(const json_t *step, int64_t at_us, struct scenario_ste
     struct scenario *read = NULL;
     FILE *out = memory_text(&complaints, &length);
     const enum err err = scenario_file_parse("action", text, out, &read);
-    memory_end(out);
+    memory_text_end(out);
 
     int code = OUTCOME_DONE;
     if (err == ERR_OK) {

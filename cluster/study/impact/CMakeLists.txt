@@ -13,11 +13,11 @@ rehome_library(impact
         card.c
         confirm.c
         description.c
-        doubt.c
-        figures.c
-        findings.c
+        guess_doubt.c
+        loss_cost.c
+        design_findings.c
         flaws.c
-        fold.c
+        loss_groups.c
         headline.c
         impact_files.c
         impact_json.c
@@ -35,7 +35,7 @@ rehome_library(impact
         questions.c
         redesign.c
         rounds.c
-        sheet.c
+        summary_sheet.c
         short_names.c
         study.c
         symmetry.c

@@ -1,7 +1,7 @@
 #include "cluster/study/impact/branches.h"
 
 #include "cluster/study/impact/links.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/directory.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
 #include "cluster/study/impact/call_outcomes.h"
 
 #include "cluster/study/impact/loss_entries.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -95,7 +95,7 @@ static int by_call(const void *a, const void *b)
 
 void call_outcomes_count(const struct history *h, const struct loss *loss, int64_t lost_us,
                          struct routing_span paused, const struct baseline *baseline,
-                         struct figures *ret)
+                         struct loss_cost *ret)
 {
     struct history_leg *up = NULL;
     size_t n = 0, cap = 0;

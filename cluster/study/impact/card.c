@@ -3,7 +3,7 @@
 #include "cluster/study/impact/description.h"
 #include "cluster/study/impact/short_names.h"
 #include "cluster/study/impact/wiring_svg.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/web/page/page.h"
 
 #include <ctype.h>
@@ -145,9 +145,9 @@ static void draw_bars(FILE *f, const uint8_t *percent, bool inverse, const char 
 {
     int height = 0;
     bool begun = false;
-    for (int i = 0; i <= FIGURES_POINTS; i++) {
+    for (int i = 0; i <= LOSS_COST_POINTS; i++) {
         int next = 0; /* one step past the last point, the path returns to the baseline */
-        if (i < FIGURES_POINTS) {
+        if (i < LOSS_COST_POINTS) {
             const int share = inverse ? 100 - percent[i] : percent[i];
             next = (share + BAR_STEP - 1) / BAR_STEP;
         }
@@ -167,12 +167,12 @@ static void draw_bars(FILE *f, const uint8_t *percent, bool inverse, const char 
     }
 }
 
-static void draw_lane(FILE *f, const struct figures *run, const char *label, enum site_kind kind)
+static void draw_lane(FILE *f, const struct loss_cost *run, const char *label, enum site_kind kind)
 {
     fprintf(f, "<b>%s</b>", label);
     for (int part = 0; part < 2; part++) {
-        const struct figures_timeline *timeline = part == 0 ? &run->lost : &run->back;
-        fprintf(f, "<svg viewBox='0 0 %d 10' preserveAspectRatio=none>", FIGURES_POINTS);
+        const struct loss_cost_timeline *timeline = part == 0 ? &run->lost : &run->back;
+        fprintf(f, "<svg viewBox='0 0 %d 10' preserveAspectRatio=none>", LOSS_COST_POINTS);
         if (kind == SITE_PHONES) {
             draw_bars(f, timeline->away, false, "away");
         }
@@ -181,7 +181,7 @@ static void draw_lane(FILE *f, const struct figures *run, const char *label, enu
     }
 }
 
-static void draw_timeline(FILE *f, const struct topology *t, const struct figures *run)
+static void draw_timeline(FILE *f, const struct topology *t, const struct loss_cost *run)
 {
     fputs("<div class=timeline role=img aria-label=Timeline>", f);
     if (design_routes(t)) {
@@ -215,8 +215,8 @@ static void note_wording(const struct study *s, const struct study_row *row, str
     fprintf(ret->body_file, "%s\n", phrase_harm(row).text);
     description_write(s, row, note_line, ret);
 
-    memory_end(ret->body_file);
-    memory_end(ret->further_file);
+    memory_text_end(ret->body_file);
+    memory_text_end(ret->further_file);
 }
 
 static bool shares_card(const struct wording *first, const struct wording *other)

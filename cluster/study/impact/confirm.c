@@ -188,8 +188,8 @@ static void measure(struct confirm *c)
     outcome_need(recorded_run_open(
         json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
 
-    figures_find(&past->load.history, &live.play, &c->row->loss, &(struct baseline){0},
-                 &c->measured);
+    loss_cost_find(&past->load.history, &live.play, &c->row->loss, &(struct baseline){0},
+                   &c->measured);
 
     /* Real processes cannot play the same calls twice, so the model's baseline stands in. */
     int64_t *of = c->measured.of;
@@ -240,13 +240,13 @@ void confirm_play(struct confirm *c, const struct workdir *h, const char *path)
 /* By how much a measured figure may lie outside the range of the seeds. */
 static int64_t tolerance(const struct topology *t, const struct study_row *row, enum figure figure)
 {
-    if (row->max[figure] == FIGURES_NEVER) {
+    if (row->max[figure] == LOSS_COST_NEVER) {
         return 0;
     }
     if (figure == FIGURE_BACK_HOME) {
         return row->max[figure] / 2 + MACHINE_MS; /* fall-back waits for the longest calls */
     }
-    if (figures_is_time(figure)) {
+    if (loss_cost_is_time(figure)) {
         int64_t ms = MACHINE_MS + row->max[figure] / TIME_PART;
         if (figure == FIGURE_ROUTING_GAP || figure == FIGURE_BACK_ROUTING_GAP) {
             ms += routing_pause_usual_us(t) / 1000; /* a gap is measured between random calls */

@@ -11,7 +11,7 @@ struct confirm {
     struct backend_place place;
     bool quiet;
     /* Filled in by confirm_play. */
-    struct figures measured;
+    struct loss_cost measured;
     char run[WORKDIR_PATH_MAX];
 };
 

@@ -1,7 +1,7 @@
 #include "cluster/study/impact/description.h"
 
 #include "cluster/study/impact/loss_entries.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 
@@ -59,13 +59,13 @@ static bool takes_silently(const struct writer *w, enum proc_kind kind)
 
 static int64_t recovered(const struct writer *w, enum site_kind kind)
 {
-    return w->of[figures_like(FIGURE_PHONES_HIT, kind)] -
-           w->of[figures_like(FIGURE_PHONES_STRANDED, kind)];
+    return w->of[loss_cost_like(FIGURE_PHONES_HIT, kind)] -
+           w->of[loss_cost_like(FIGURE_PHONES_STRANDED, kind)];
 }
 
 static bool is_felt(const struct writer *w, enum figure time)
 {
-    return figures_felt(w->of[time]) > 0;
+    return loss_cost_felt(w->of[time]) > 0;
 }
 
 /* Whether a time is worth a sentence beside the routing gap. */
@@ -77,7 +77,7 @@ static bool outlasts(const struct writer *w, enum figure time, int64_t gap)
 /* " (98 s to 104 s in different runs)", if the seeds differ. */
 static struct phrase spread(const struct writer *w, enum figure figure)
 {
-    if (figures_felt(w->row->min[figure]) == 0) {
+    if (loss_cost_felt(w->row->min[figure]) == 0) {
         return phrase_of(" (no time at all in some runs)");
     }
 
@@ -90,13 +90,13 @@ static struct phrase spread(const struct writer *w, enum figure figure)
 /* Describes the outage of the phones or agents that recover without a repair. */
 static void write_pause(struct writer *w, enum site_kind kind, const char *noun, const char *verb)
 {
-    const enum figure max = figures_like(FIGURE_PHONES_MAX, kind);
-    const int64_t median = w->of[figures_like(FIGURE_PHONES_P50, kind)];
+    const enum figure max = loss_cost_like(FIGURE_PHONES_MAX, kind);
+    const int64_t median = w->of[loss_cost_like(FIGURE_PHONES_P50, kind)];
     const struct phrase longest = phrase_time(w->of[max]);
     fprintf(w->f, "%s cannot %s for up to %s%s", phrase_count(recovered(w, kind), noun).text, verb,
             longest.text, spread(w, max).text);
 
-    if (figures_felt(median) == 0) {
+    if (loss_cost_felt(median) == 0) {
         fputs("; at least half of them lose no time", w->f);
     } else if (strcmp(phrase_time(median).text, longest.text) != 0) {
         fprintf(w->f, "; half of them are back within %s", phrase_time(median).text);
@@ -123,7 +123,7 @@ static void write_stranded(struct writer *w)
 
 static void write_arrivals(struct writer *w, struct proc_id node)
 {
-    const struct figures *run = w->row->typical;
+    const struct loss_cost *run = w->row->typical;
     const struct topology_proc *p = topology_proc_of(w->site, node);
     const char *before = group_set_count(&run->groups[node.v]) > 1 ? "groups " : "group ";
     fprintf(w->f, "%s takes %s of ", p->name, phrase_count(run->arrived[node.v], "phone").text);
@@ -271,7 +271,7 @@ static void write_gateways(struct writer *w, int64_t gap)
 static void write_gap(struct writer *w, int64_t gap)
 {
     const int64_t mps = w->site->traffic.agent_calls_mps; /* calls in 1,000 s */
-    if (gap == FIGURES_NEVER) {
+    if (gap == LOSS_COST_NEVER) {
         fputs("No new call reaches an agent. ", w->f);
         if (!w->row->calls_guessed) {
             fprintf(w->f, "That costs about %s an hour. ", phrase_count(mps * 18 / 5, "call").text);
@@ -289,11 +289,11 @@ static void write_gap(struct writer *w, int64_t gap)
 
 static void write_customers(struct writer *w)
 {
-    const int64_t gap = figures_felt(w->of[FIGURE_ROUTING_GAP]);
+    const int64_t gap = loss_cost_felt(w->of[FIGURE_ROUTING_GAP]);
     if (gap > 0) {
         write_gap(w, gap);
     }
-    if (gap == FIGURES_NEVER) {
+    if (gap == LOSS_COST_NEVER) {
         return;
     }
 
@@ -330,8 +330,8 @@ static void write_handover(struct writer *w)
 
 static void write_control(struct writer *w)
 {
-    const struct figures *run = w->row->typical;
-    if (w->of[FIGURE_CONTROL_GAP] == FIGURES_NEVER) {
+    const struct loss_cost *run = w->row->typical;
+    if (w->of[FIGURE_CONTROL_GAP] == LOSS_COST_NEVER) {
         fputs("A Peripheral Gateway is left without an active side. ", w->f);
     } else if (w->loss->kind == LOSS_PLANNED) {
         write_handover(w);
@@ -478,7 +478,7 @@ static void write_refused(struct writer *w)
 /* Whether the time is felt, and finite. */
 static bool is_finite(const struct writer *w, enum figure figure)
 {
-    return is_felt(w, figure) && w->of[figure] != FIGURES_NEVER;
+    return is_felt(w, figure) && w->of[figure] != LOSS_COST_NEVER;
 }
 
 static void write_repair(struct writer *w)
@@ -486,7 +486,7 @@ static void write_repair(struct writer *w)
     const bool was_down = w->row->effect >= STUDY_PARTIAL;
     if (was_down && is_finite(w, FIGURE_BACK_WORKS)) {
         fprintf(w->f, "Everything works again after %s. ", TIME(w, BACK_WORKS));
-        const bool no_active_side = w->of[FIGURE_CONTROL_GAP] == FIGURES_NEVER;
+        const bool no_active_side = w->of[FIGURE_CONTROL_GAP] == LOSS_COST_NEVER;
         cite_if(w, w->of[FIGURE_PHONES_STRANDED] > 0, ASSUMPTIONS_REGISTRATIONS);
         cite_if(w, no_active_side && (w->loss->procs & design_kind(w->site, PROC_NODE)) != 0,
                 ASSUMPTIONS_HOLD_DOWN);
@@ -529,7 +529,7 @@ static void write_not_restored(struct writer *w)
     }
     if (w->of[FIGURE_LEFT_AGENTS] > 0) {
         fprintf(w->f, "%s must log in by hand. ", COUNT(w, LEFT_AGENTS, "agent"));
-    } else if (w->of[FIGURE_BACK_ROUTING_GAP] == FIGURES_NEVER) {
+    } else if (w->of[FIGURE_BACK_ROUTING_GAP] == LOSS_COST_NEVER) {
         fputs("Routing does not resume after the repair. ", w->f);
     }
 }
@@ -564,7 +564,7 @@ static void write_island(struct writer *w)
 
 static void write_guessed(struct writer *w)
 {
-    const struct doubt doubt = w->row->doubt;
+    const struct guess_doubt doubt = w->row->doubt;
     if (doubt.open) {
         fprintf(w->f, "%s depends on a guess%s: %s. ",
                 doubt.phones_known ? "What happens to callers and agents" : "This result",
@@ -614,7 +614,7 @@ static void write_topic(const struct study *s, const struct study_row *row, stru
                        .loss = &row->loss,
                        .of = row->median};
     topic.write(&w);
-    memory_end(w.f);
+    memory_text_end(w.f);
 
     if (length > 0) {
         text[length - 1] = '\0';

@@ -1,11 +1,11 @@
-#include "cluster/study/impact/findings.h"
+#include "cluster/study/impact/design_findings.h"
 
 #include "cluster/site/topology_text.h"
 #include "cluster/study/impact/flaws.h"
 #include "cluster/study/impact/loss_entries.h"
 #include "cluster/study/impact/phrase.h"
 #include "cluster/study/impact/rounds.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/text.h"
 #include "node/base/directory.h"
@@ -79,9 +79,9 @@ static bool spares_trunks(const struct finding *f, const struct study_row *again
  * numbers are of no use while all routing stops. */
 static struct phrase regained(const struct study_row *row, const struct study_row *again)
 {
-    const bool stops = again->median[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
+    const bool stops = again->median[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER;
     for (enum site_kind kind = 0; kind < (stops ? SITE_GATEWAYS : SITE_KINDS); kind++) {
-        const enum figure stranded = figures_like(FIGURE_PHONES_STRANDED, kind);
+        const enum figure stranded = loss_cost_like(FIGURE_PHONES_STRANDED, kind);
         if (again->median[stranded] < row->median[stranded]) {
             return phrase_count(row->median[stranded] - again->median[stranded], phrase_noun(kind));
         }
@@ -124,7 +124,7 @@ static struct finding *hidden_by(const struct search *s, const struct finding *g
 /* Makes the mended site anew, from the remedies that are left. */
 static void mend(const struct search *s)
 {
-    struct findings *all = s->all;
+    struct design_findings *all = s->all;
     topology_deinit(&all->mended);
     directory_copy(&s->study->site, &all->mended);
     for (uint32_t i = 0; i < all->n; i++) {
@@ -163,7 +163,7 @@ static bool withdraw_useless(const struct search *s)
 
 static void describe_results(const struct search *s)
 {
-    const bool several = findings_changes(s->all) > 1 || relieves(s);
+    const bool several = design_findings_changes(s->all) > 1 || relieves(s);
     for (uint32_t i = 0; i < s->all->n; i++) {
         struct finding *f = &s->all->at[i];
         const struct phrase result = improvement(s, f);
@@ -177,7 +177,7 @@ static void describe_results(const struct search *s)
         }
         snprintf(f->after, sizeof f->after, "With %s, %s%s.",
                  own && !several ? "this change" : "all changes", result.text,
-                 doubt_about_design(&s->study->site) ? ", if the guesses are right" : "");
+                 guess_doubt_about_design(&s->study->site) ? ", if the guesses are right" : "");
     }
 }
 
@@ -188,7 +188,7 @@ static const struct study_row *heaviest(const struct study *study, const char *n
 {
     const struct proc_id id = topology_proc_named(&study->site, node);
     const uint64_t guessed =
-        doubt_servers(&study->site, GUESS_SERVER) & design_kind(&study->site, PROC_NODE);
+        guess_doubt_servers(&study->site, GUESS_SERVER) & design_kind(&study->site, PROC_NODE);
     if (proc_set_has(guessed, id)) {
         return NULL;
     }
@@ -319,7 +319,7 @@ static int worst_first(const void *a, const void *b)
     return more > 0 ? 1 : -1;
 }
 
-static void drop_guessed(struct findings *all)
+static void drop_guessed(struct design_findings *all)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < all->n; i++) {
@@ -330,7 +330,7 @@ static void drop_guessed(struct findings *all)
     all->n = kept;
 }
 
-uint32_t findings_changes(const struct findings *all)
+uint32_t design_findings_changes(const struct design_findings *all)
 {
     uint32_t n = 0;
     for (uint32_t i = 0; i < all->n; i++) {
@@ -339,11 +339,12 @@ uint32_t findings_changes(const struct findings *all)
     return n;
 }
 
-int findings_find(const struct study *study, const struct study_work *work, struct findings *ret)
+int design_findings_find(const struct study *study, const struct study_work *work,
+                         struct design_findings *ret)
 {
     struct redesign reliefs[PROCS_MAX + 1] = {0};
     const struct search s = {study, ret, reliefs};
-    *ret = (struct findings){0};
+    *ret = (struct design_findings){0};
     directory_copy(&study->site, &ret->mended);
     flaws_find(&s);
 
@@ -352,7 +353,7 @@ int findings_find(const struct study *study, const struct study_work *work, stru
         study_free(&ret->trial);
         mend(&s);
         find_reliefs(&s);
-        if (findings_changes(ret) > 0 || relieves(&s)) {
+        if (design_findings_changes(ret) > 0 || relieves(&s)) {
             TRY(try_changes(&s, work));
         }
     } while (withdraw_useless(&s));

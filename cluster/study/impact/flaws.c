@@ -2,14 +2,14 @@
 
 #include "cluster/study/impact/loss_entries.h"
 #include "cluster/study/impact/phrase.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 
 #include <stdarg.h>
 
 static bool is_open(const struct topology *t, const struct study_row *row)
 {
-    return row->doubt.open || doubt_about_second_centre(t, &row->loss);
+    return row->doubt.open || guess_doubt_about_second_centre(t, &row->loss);
 }
 
 struct finding *flaws_add(const struct search *s, const char *kind, const struct study_row *row,
@@ -143,12 +143,12 @@ static bool group_is_guessed(const struct topology *t, const struct study_row *r
         return true;
     }
     if (row->loss.kind == LOSS_SERVER) {
-        return (doubt_servers(t, GUESS_SERVER) & members) != 0;
+        return (guess_doubt_servers(t, GUESS_SERVER) & members) != 0;
     }
-    if (doubt_is_only_centre(t, &row->loss) && o.remote == 0) {
+    if (guess_doubt_is_only_centre(t, &row->loss) && o.remote == 0) {
         return is_open(t, row);
     }
-    return (doubt_servers(t, GUESS_PLACE) & members) != 0;
+    return (guess_doubt_servers(t, GUESS_PLACE) & members) != 0;
 }
 
 /* Whether a backup in the place of the group's first member would be the next finding. */
@@ -183,7 +183,7 @@ static void describe_orphans(const struct topology *t, struct finding *f, struct
     if (o.phones + o.gateways == 0) {
         devices = phrase_count(o.numbers, "dialled number");
     }
-    const bool stops = !f->row->doubt.open && of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
+    const bool stops = !f->row->doubt.open && of[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER;
     snprintf(f->harm, sizeof f->harm,
              "The loss of %s %sleaves %s of this group without a CallManager until the repair.",
              f->row->loss.title, stops ? "stops all routing and " : "", devices.text);
@@ -257,15 +257,15 @@ static void find_sides(const struct search *s, uint64_t sides)
         struct finding *f =
             flaws_add(s, pg ? "pg_without_partner" : "controller_without_partner", row,
                       "The %s %s has no partner.", what, topology_name(t, first));
-        f->guessed = (doubt_servers(t, GUESS_SERVER) & sides) != 0;
+        f->guessed = (guess_doubt_servers(t, GUESS_SERVER) & sides) != 0;
         propose(f, (struct remedy){.kind = REMEDY_PARTNER, .servers = sides});
     } else {
         struct finding *f =
             flaws_add(s, pg ? "pg_in_one_place" : "controller_in_one_place", row,
                       "Both sides of the %s, %s and %s, stand in %s.", what,
                       topology_name(t, first), topology_name(t, second), place_of(s, row));
-        if (!doubt_is_only_centre(t, &row->loss)) {
-            f->guessed = (doubt_servers(t, GUESS_PLACE) & sides) != 0;
+        if (!guess_doubt_is_only_centre(t, &row->loss)) {
+            f->guessed = (guess_doubt_servers(t, GUESS_PLACE) & sides) != 0;
         }
         propose(f, (struct remedy){.kind = REMEDY_MOVE, .servers = proc_set_of(second)});
     }
@@ -286,13 +286,13 @@ static uint64_t needs_of(const struct topology *t, struct proc_id side)
 /* The place of a side matters only if the loss spares its CTI Manager. */
 static bool wiring_is_guessed(const struct topology *t, const struct study_row *row, uint64_t sides)
 {
-    PROC_SET_EACH (side, sides & doubt_servers(t, GUESS_PLACE)) {
+    PROC_SET_EACH (side, sides & guess_doubt_servers(t, GUESS_PLACE)) {
         if (row->loss.kind == LOSS_PLACE &&
             !proc_set_has(row->loss.procs, topology_proc_of(t, side)->ctimanager_node)) {
             return true;
         }
     }
-    return (sides & doubt_servers(t, GUESS_CTIMANAGER)) != 0;
+    return (sides & guess_doubt_servers(t, GUESS_CTIMANAGER)) != 0;
 }
 
 static void find_wiring(const struct search *s, uint64_t sides)

@@ -1,12 +1,12 @@
-/* flaws: the known kinds of flaw, and the remedy of each. findings.c tries the remedies. */
+/* flaws: the known kinds of flaw, and the remedy of each. design_findings.c tries the remedies. */
 #ifndef CLUSTER_STUDY_IMPACT_FLAWS_H
 #define CLUSTER_STUDY_IMPACT_FLAWS_H
 
-#include "cluster/study/impact/findings.h"
+#include "cluster/study/impact/design_findings.h"
 
 struct search {
     const struct study *study;
-    struct findings *all;
+    struct design_findings *all;
     /* By proc.v: the changes to groups that keep the node within its capacity. */
     struct redesign *reliefs;
 };

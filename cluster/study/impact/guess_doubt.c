@@ -1,28 +1,28 @@
-#include "cluster/study/impact/doubt.h"
+#include "cluster/study/impact/guess_doubt.h"
 
-static const struct doubt certain = {0};
+static const struct guess_doubt certain = {0};
 
-static struct doubt doubt_if(bool open, enum guess guess)
+static struct guess_doubt doubt_if(bool open, enum guess guess)
 {
-    return open ? (struct doubt){.open = true, .guess = guess} : certain;
+    return open ? (struct guess_doubt){.open = true, .guess = guess} : certain;
 }
 
-static struct doubt of_site(const struct topology *t, enum guess guess)
+static struct guess_doubt of_site(const struct topology *t, enum guess guess)
 {
     return doubt_if(guess_has(t->guessed, guess), guess);
 }
 
-static struct doubt of_servers(const struct topology *t, uint64_t servers, enum guess guess)
+static struct guess_doubt of_servers(const struct topology *t, uint64_t servers, enum guess guess)
 {
-    return doubt_if((doubt_servers(t, guess) & servers) != 0, guess);
+    return doubt_if((guess_doubt_servers(t, guess) & servers) != 0, guess);
 }
 
-static struct doubt either(struct doubt first, struct doubt second)
+static struct guess_doubt either(struct guess_doubt first, struct guess_doubt second)
 {
     return first.open ? first : second;
 }
 
-uint64_t doubt_servers(const struct topology *t, enum guess guess)
+uint64_t guess_doubt_servers(const struct topology *t, enum guess guess)
 {
     uint64_t set = 0;
     PROC_SET_EACH (id, design_servers(t)) {
@@ -33,38 +33,39 @@ uint64_t doubt_servers(const struct topology *t, enum guess guess)
     return set;
 }
 
-bool doubt_about_design(const struct topology *t)
+bool guess_doubt_about_design(const struct topology *t)
 {
-    const uint64_t servers = doubt_servers(t, GUESS_SERVER) | doubt_servers(t, GUESS_PLACE) |
-                             doubt_servers(t, GUESS_CTIMANAGER);
+    const uint64_t servers = guess_doubt_servers(t, GUESS_SERVER) |
+                             guess_doubt_servers(t, GUESS_PLACE) |
+                             guess_doubt_servers(t, GUESS_CTIMANAGER);
     const bool calls = guess_has(t->guessed, GUESS_GATEWAYS) || guess_has(t->guessed, GUESS_AGENTS);
     return servers != 0 || (calls && t->gateways_n > 0) ||
            (guess_has(t->guessed, GUESS_LINKS) && t->places_n > 0);
 }
 
-bool doubt_about_results(const struct topology *t)
+bool guess_doubt_about_results(const struct topology *t)
 {
-    return doubt_about_design(t) || guess_has(t->guessed, GUESS_TIMERS) ||
+    return guess_doubt_about_design(t) || guess_has(t->guessed, GUESS_TIMERS) ||
            guess_has(t->guessed, GUESS_AGENTS);
 }
 
-bool doubt_is_only_centre(const struct topology *t, const struct loss *loss)
+bool guess_doubt_is_only_centre(const struct topology *t, const struct loss *loss)
 {
     return loss->kind == LOSS_PLACE && (design_kind(t, PROC_NODE) & ~loss->procs) == 0;
 }
 
-bool doubt_about_second_centre(const struct topology *t, const struct loss *loss)
+bool guess_doubt_about_second_centre(const struct topology *t, const struct loss *loss)
 {
     const uint64_t guessed =
-        doubt_servers(t, GUESS_PLACE) | (doubt_servers(t, GUESS_SERVER) & loss->procs);
-    return doubt_is_only_centre(t, loss) && guessed != 0;
+        guess_doubt_servers(t, GUESS_PLACE) | (guess_doubt_servers(t, GUESS_SERVER) & loss->procs);
+    return guess_doubt_is_only_centre(t, loss) && guessed != 0;
 }
 
 /* Whether the loss takes every CTI Manager of a PG whose wiring is known. */
 static bool takes_known_wiring(const struct topology *t, const struct loss *loss)
 {
     uint64_t hit = 0;
-    PROC_SET_EACH (side, design_kind(t, PROC_PG) & ~doubt_servers(t, GUESS_CTIMANAGER)) {
+    PROC_SET_EACH (side, design_kind(t, PROC_PG) & ~guess_doubt_servers(t, GUESS_CTIMANAGER)) {
         if (proc_set_has(loss->procs, topology_proc_of(t, side)->ctimanager_node)) {
             hit |= proc_set_of(side);
         }
@@ -85,14 +86,16 @@ static bool strands_all_phones(const struct topology *t, const int64_t *of)
 
 /* The groups alone decide which phones stay out, but routing also depends on the PG's wiring, on
  * the gateways and on the agents' phones. */
-static struct doubt of_routing(const struct topology *t, const struct loss *loss, const int64_t *of)
+static struct guess_doubt of_routing(const struct topology *t, const struct loss *loss,
+                                     const int64_t *of)
 {
-    if (strands_all_phones(t, of) || takes_known_wiring(t, loss) || doubt_is_only_centre(t, loss)) {
+    if (strands_all_phones(t, of) || takes_known_wiring(t, loss) ||
+        guess_doubt_is_only_centre(t, loss)) {
         return certain;
     }
 
-    struct doubt doubt = certain;
-    if (of[FIGURE_CONTROL_GAP] == FIGURES_NEVER || loss->service == SERVICE_CTIMANAGER) {
+    struct guess_doubt doubt = certain;
+    if (of[FIGURE_CONTROL_GAP] == LOSS_COST_NEVER || loss->service == SERVICE_CTIMANAGER) {
         doubt = of_servers(t, design_servers(t), GUESS_CTIMANAGER);
     }
     if (of[FIGURE_GATEWAYS_STRANDED] + of[FIGURE_GATEWAYS_UNROUTED] > 0) {
@@ -105,11 +108,12 @@ static struct doubt of_routing(const struct topology *t, const struct loss *loss
     return doubt;
 }
 
-static struct doubt of_place(const struct topology *t, const struct loss *loss, const int64_t *of)
+static struct guess_doubt of_place(const struct topology *t, const struct loss *loss,
+                                   const int64_t *of)
 {
     const uint64_t nodes = design_kind(t, PROC_NODE);
-    struct doubt doubt = of_servers(t, nodes, GUESS_PLACE);
-    if (doubt_is_only_centre(t, loss)) {
+    struct guess_doubt doubt = of_servers(t, nodes, GUESS_PLACE);
+    if (guess_doubt_is_only_centre(t, loss)) {
         /* Without a node nothing works, wherever the other servers stand. */
         return either(doubt, of_servers(t, nodes, GUESS_SERVER));
     }
@@ -126,7 +130,7 @@ static struct doubt of_place(const struct topology *t, const struct loss *loss, 
     return either(doubt, of_servers(t, design_servers(t), GUESS_PLACE));
 }
 
-static struct doubt of_link(const struct topology *t, const struct loss *loss)
+static struct guess_doubt of_link(const struct topology *t, const struct loss *loss)
 {
     /* A server without a known place may stand at either end. */
     uint64_t anywhere = design_kind(t, PROC_NODE);
@@ -136,15 +140,16 @@ static struct doubt of_link(const struct topology *t, const struct loss *loss)
         }
     }
 
-    const struct doubt doubt =
+    const struct guess_doubt doubt =
         either(of_servers(t, anywhere, GUESS_PLACE), of_site(t, GUESS_LINKS));
     const bool to_branch = loss->procs != 0 && (loss->procs & design_servers(t)) == 0;
     return to_branch ? doubt : either(doubt, of_servers(t, design_servers(t), GUESS_PLACE));
 }
 
-static struct doubt of_effect(const struct topology *t, const struct loss *loss, const int64_t *of)
+static struct guess_doubt of_effect(const struct topology *t, const struct loss *loss,
+                                    const int64_t *of)
 {
-    const struct doubt routing = of_routing(t, loss, of);
+    const struct guess_doubt routing = of_routing(t, loss, of);
     switch (loss->kind) {
     case LOSS_SERVER:
     case LOSS_SERVICE:
@@ -170,7 +175,7 @@ static bool may_switch_sides(const struct topology *t, const struct loss *loss)
 {
     PROC_SET_EACH (id, loss_takes(loss, SERVICE_CTIMANAGER) & design_kind(t, PROC_NODE)) {
         if (topology_proc_of(t, id)->ctimanager) {
-            return doubt_servers(t, GUESS_CTIMANAGER) != 0;
+            return guess_doubt_servers(t, GUESS_CTIMANAGER) != 0;
         }
     }
     return false;
@@ -190,11 +195,12 @@ static bool phones_are_known(const struct topology *t, const struct loss *loss)
     return !of_servers(t, nodes & loss->procs, GUESS_SERVER).open;
 }
 
-struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of)
+struct guess_doubt guess_doubt_of(const struct topology *t, const struct loss *loss,
+                                  const int64_t *of)
 {
-    struct doubt doubt = of_effect(t, loss, of);
+    struct guess_doubt doubt = of_effect(t, loss, of);
     if (doubt.open) {
-        const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER && !strands_all_phones(t, of);
+        const bool stops = of[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER && !strands_all_phones(t, of);
         doubt.phones_known =
             of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] > 0 && phones_are_known(t, loss);
         doubt.effect = stops || !doubt.phones_known;
@@ -205,12 +211,12 @@ struct doubt doubt_of(const struct topology *t, const struct loss *loss, const i
 
     const bool wiring = may_switch_sides(t, loss);
     const bool timers =
-        guess_has(t->guessed, GUESS_TIMERS) && figures_felt(of[FIGURE_PHONES_MAX]) > 0;
+        guess_has(t->guessed, GUESS_TIMERS) && loss_cost_felt(of[FIGURE_PHONES_MAX]) > 0;
     const bool seats =
         guess_has(t->guessed, GUESS_AGENTS) && of[FIGURE_PHONES_HIT] + of[FIGURE_AGENTS_HIT] > 0;
     const bool agents_wait = wiring || (timers && of[FIGURE_AGENTS_HIT] > 0);
 
-    doubt.routing = wiring && of[FIGURE_ROUTING_GAP] != FIGURES_NEVER;
+    doubt.routing = wiring && of[FIGURE_ROUTING_GAP] != LOSS_COST_NEVER;
     doubt.phones = timers && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == 0;
     doubt.agents = seats || (agents_wait && of[FIGURE_AGENTS_STRANDED] == 0);
     return doubt;

@@ -1,12 +1,13 @@
-/* doubt: which results of a study depend on a guess of the site's file (node/base/guess.h). */
-#ifndef CLUSTER_STUDY_IMPACT_DOUBT_H
-#define CLUSTER_STUDY_IMPACT_DOUBT_H
+/* guess_doubt: which results of a study depend on a guess of the site's file
+ * (node/base/guess.h). */
+#ifndef CLUSTER_STUDY_IMPACT_GUESS_DOUBT_H
+#define CLUSTER_STUDY_IMPACT_GUESS_DOUBT_H
 
-#include "cluster/study/impact/figures.h"
+#include "cluster/study/impact/loss_cost.h"
 #include "node/base/guess.h"
 
 /* All zero: the result is a fact. */
-struct doubt {
+struct guess_doubt {
     bool open;         /* some of what stays down depends on a guess */
     enum guess guess;  /* the one to check first */
     bool phones_known; /* it is open, but phones stay out whatever the answers are */
@@ -17,18 +18,19 @@ struct doubt {
 };
 
 /* The servers that carry this mark. */
-uint64_t doubt_servers(const struct topology *t, enum guess guess);
+uint64_t guess_doubt_servers(const struct topology *t, enum guess guess);
 /* Whether other answers could change what stays down, and not only times and counts of calls. */
-bool doubt_about_design(const struct topology *t);
+bool guess_doubt_about_design(const struct topology *t);
 /* Whether the tables may have a `?`. */
-bool doubt_about_results(const struct topology *t);
+bool guess_doubt_about_results(const struct topology *t);
 /* Whether the loss takes the only place that has nodes. */
-bool doubt_is_only_centre(const struct topology *t, const struct loss *loss);
+bool guess_doubt_is_only_centre(const struct topology *t, const struct loss *loss);
 /* Whether it takes that place while servers or their places are guessed. The outage may be a fact,
  * but nothing says yet what a second data centre would need. */
-bool doubt_about_second_centre(const struct topology *t, const struct loss *loss);
+bool guess_doubt_about_second_centre(const struct topology *t, const struct loss *loss);
 /* Whether the thing that is lost, or what stays down without it, depends on a guess. `of` has the
  * figures of the loss. */
-struct doubt doubt_of(const struct topology *t, const struct loss *loss, const int64_t *of);
+struct guess_doubt guess_doubt_of(const struct topology *t, const struct loss *loss,
+                                  const int64_t *of);
 
 #endif

@@ -2,7 +2,7 @@
 
 #include "cluster/study/impact/phrase.h"
 #include "cluster/study/impact/short_names.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/web/page/page.h"
 #include "node/base/minmax.h"
 
@@ -14,7 +14,7 @@
 struct headline {
     FILE *f;
     const struct study *study;
-    const struct findings *findings;
+    const struct design_findings *findings;
     const struct study_row *worst; /* NULL: no single loss is known to leave anything down */
     uint32_t sentences;
 };
@@ -37,7 +37,7 @@ __attribute__((format(printf, 2, 3))) static void say(struct headline *h, const 
         return;
     }
 
-    char text[FINDINGS_TEXT_LEN + PHRASE_LEN];
+    char text[DESIGN_FINDINGS_TEXT_LEN + PHRASE_LEN];
     va_list args;
     va_start(args, format);
     vsnprintf(text, sizeof text, format, args);
@@ -79,7 +79,7 @@ static const struct study_row *worst_single(const struct impact_site *site)
 
 static void say_finding(struct headline *h)
 {
-    const struct findings *all = h->findings;
+    const struct design_findings *all = h->findings;
     if (all->n == 1) {
         say(h, "The design has 1 flaw: %s", all->at[0].reason);
     } else if (all->n > 1) {
@@ -110,7 +110,7 @@ static void say_survival(struct headline *h, uint64_t critical)
         }
     }
 
-    const bool guessed = doubt_about_design(t);
+    const bool guessed = guess_doubt_about_design(t);
     if (h->sentences == 0 && guessed) {
         say(h, "No server is known to be a single point of failure.");
     }
@@ -191,7 +191,7 @@ char *headline_of(const struct impact_site *site)
     fputs("</p>", h.f);
 
     write_notes(h.f, site);
-    memory_end(h.f);
+    memory_text_end(h.f);
     short_names_apply(&site->study->site, html);
     return html;
 }

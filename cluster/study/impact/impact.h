@@ -4,7 +4,7 @@
 #define CLUSTER_STUDY_IMPACT_IMPACT_H
 
 #include "cluster/study/impact/confirm.h"
-#include "cluster/study/impact/findings.h"
+#include "cluster/study/impact/design_findings.h"
 #include "cluster/study/impact/questions.h"
 
 #include <jansson.h>
@@ -13,7 +13,7 @@
 
 struct impact_site {
     struct study *study; /* NULL: there is no such site */
-    struct findings findings;
+    struct design_findings findings;
     struct questions questions;
     json_t *warnings;         /* those of `topology check`, about too much traffic */
     json_t *assumed;          /* the sentences of the file's `# assumed:` comments */

@@ -3,7 +3,7 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/lab/host/build_id.h"
 #include "cluster/site/topology_text.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/checksum.h"
 #include "node/base/err.h"
@@ -82,7 +82,7 @@ static char *page_of(const struct impact *i)
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     impact_page_write(f, i);
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }
 
@@ -154,7 +154,7 @@ static int keep(const struct workdir *h, struct impact *i, const char *copy_or_n
     impact_files_path(h, site, "impact.html", i->page);
     TRY(save(i->page, page_of(i)));
 
-    if (findings_changes(&i->site.findings) > 0) {
+    if (design_findings_changes(&i->site.findings) > 0) {
         impact_files_path(h, site, "mended.yaml", i->mended);
         TRY(save(i->mended, topology_text_of(&i->site.findings.mended)));
     }

@@ -7,7 +7,7 @@
 
 static json_t *value_of(int64_t value)
 {
-    return value == FIGURES_NEVER ? json_null() : json_integer(value);
+    return value == LOSS_COST_NEVER ? json_null() : json_integer(value);
 }
 
 static json_t *text_or_null(const char *text)
@@ -34,7 +34,7 @@ static json_t *loss_json(const struct study *s, const struct study_row *row)
     json_t *figures = json_object();
     const bool repaired = row->typical->back.length_us > 0;
     for (enum figure f = 0; f < (repaired ? FIGURE_COUNT : FIGURE_RECORDS_CUT); f++) {
-        json_object_set_new(figures, figures_key(f),
+        json_object_set_new(figures, loss_cost_key(f),
                             json_pack("{s:o, s:o, s:o}", "median", value_of(row->median[f]), "min",
                                       value_of(row->min[f]), "max", value_of(row->max[f])));
     }
@@ -136,7 +136,7 @@ static json_t *confirm_json(const struct confirm *c, const struct study *s)
 {
     json_t *figures = json_object();
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
-        json_object_set_new(figures, figures_key(f),
+        json_object_set_new(figures, loss_cost_key(f),
                             json_pack("{s:o, s:b}", "measured", value_of(c->measured.of[f]),
                                       "agrees", confirm_agrees(c, s, f)));
     }

@@ -4,8 +4,8 @@
 #include "cluster/study/impact/assumptions.h"
 #include "cluster/study/impact/card.h"
 #include "cluster/study/impact/headline.h"
-#include "cluster/study/impact/sheet.h"
 #include "cluster/study/impact/short_names.h"
+#include "cluster/study/impact/summary_sheet.h"
 #include "cluster/study/impact/wiring_svg.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/page_style.h"
@@ -92,7 +92,8 @@ static void write_findings(FILE *f, const struct impact_site *site, bool named)
         const struct finding *one = &site->findings.at[n];
         element(f, "<li><p><b>", one->reason, "</b> ");
         element(f, "", one->harm, "</p><div class=change>");
-        element(f, "<p><b>", one->change.text[0] != '\0' ? one->change.text : FINDINGS_NO_CHANGE,
+        element(f, "<p><b>",
+                one->change.text[0] != '\0' ? one->change.text : DESIGN_FINDINGS_NO_CHANGE,
                 "</b> ");
         element(f, "", one->after, "</p>");
         write_lines(f, redesign_lines(&one->change));
@@ -311,7 +312,7 @@ static void write_legend(FILE *f, const struct study *s)
         has_private_network(t) ? "; a thick one is a private network" : "",
         design_kind(t, PROC_PG) != 0 ? pg : "",
         headline_critical(s) != 0 ? "A red frame marks a single point of failure." : "",
-        doubt_about_design(t) ? "What is dotted or has a ? is guessed." : "",
+        guess_doubt_about_design(t) ? "What is dotted or has a ? is guessed." : "",
     };
     write_prose(f, "wiring", parts);
 }
@@ -332,23 +333,24 @@ static void write_folds_legend(FILE *f, const struct study *s)
     }
 
     const char *guesses = "What has a ? rests on a guess.";
-    write_prose(f, "folds",
-                (const char *[]){who, part, srst, doubt_about_results(&s->site) ? guesses : ""});
+    write_prose(
+        f, "folds",
+        (const char *[]){who, part, srst, guess_doubt_about_results(&s->site) ? guesses : ""});
 }
 
 static void write_sheet(FILE *f, const struct impact *i)
 {
     const struct study *s = i->site.study;
     char *answer = headline_of(&i->site);
-    struct sheet sheet = sheet_begin(f, s, answer);
+    struct summary_sheet sheet = summary_sheet_begin(f, s, answer);
     fputs("<div class=sheet>", f);
     write_head(f, i, answer);
     free(answer);
 
     fputs("<section><h2>Findings</h2>", f);
-    sheet_write_findings(&sheet, &i->site);
+    summary_sheet_write_findings(&sheet, &i->site);
     fputs("</section>\n", f);
-    sheet_write_questions(&sheet, &i->site.questions);
+    summary_sheet_write_questions(&sheet, &i->site.questions);
 
     write_legend(f, s);
     wiring_svg_draw_sheet(f, &s->site, headline_critical(s));
@@ -356,7 +358,7 @@ static void write_sheet(FILE *f, const struct impact *i)
 
     write_folds_legend(f, s);
     card_begin_table(f, &s->site);
-    sheet_write_losses(&sheet, s);
+    summary_sheet_write_losses(&sheet, s);
     fputs("</table></section>\n", f);
 
     write_footer(f, i);

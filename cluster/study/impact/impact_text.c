@@ -1,7 +1,7 @@
 #include "cluster/study/impact/impact.h"
 
 #include "cluster/study/impact/description.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/wrap.h"
 
@@ -80,7 +80,7 @@ static void print_losses(const struct study *s, const char *lead,
             fprintf(f, ", %s%s", row->loss.id, row->doubt.effect ? "?" : "");
         }
     }
-    memory_end(f);
+    memory_text_end(f);
 
     if (length > 0) {
         print_paragraph(0, "", "%s:%s.", lead, text + 1);
@@ -119,7 +119,8 @@ static void print_findings(const struct impact_site *site)
     for (uint32_t n = 0; n < site->findings.n; n++) {
         const struct finding *f = &site->findings.at[n];
         print_paragraph(4, phrase_of("%2u. ", n + 1).text, "%s %s\n%s %s", f->reason, f->harm,
-                        f->change.text[0] != '\0' ? f->change.text : FINDINGS_NO_CHANGE, f->after);
+                        f->change.text[0] != '\0' ? f->change.text : DESIGN_FINDINGS_NO_CHANGE,
+                        f->after);
     }
     print_questions(&site->questions);
     putchar('\n');
@@ -151,8 +152,8 @@ static void print_confirm(const struct confirm *c, const struct study *s)
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
         if (c->row->max[f] > 0 || c->measured.of[f] > 0) {
             table_row(t);
-            const int suffix = figures_is_time(f) ? (int)strlen("_ms") : 0;
-            table_cell(t, "%.*s", (int)strlen(figures_key(f)) - suffix, figures_key(f));
+            const int suffix = loss_cost_is_time(f) ? (int)strlen("_ms") : 0;
+            table_cell(t, "%.*s", (int)strlen(loss_cost_key(f)) - suffix, loss_cost_key(f));
             table_cell(t, "%s", phrase_range(c->row, f).text);
             table_cell(t, "%s", phrase_figure(f, c->measured.of[f]).text);
             table_cell(t, "%s", confirm_agrees(c, s, f) ? "yes" : "NO");
@@ -208,7 +209,7 @@ void impact_text_print(const struct impact *i)
         putchar('\n');
         print_losses(s, "No effect", is_harmless);
         print_losses(s, "Pairs of servers that must not fail together", is_fatal_pair);
-        if (doubt_about_results(&s->site)) {
+        if (guess_doubt_about_results(&s->site)) {
             puts("A result with ? depends on a guess.");
         }
     }

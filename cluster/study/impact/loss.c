@@ -2,7 +2,7 @@
 
 #include "cluster/study/impact/loss_entries.h"
 #include "cluster/study/impact/loss_links.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"
 

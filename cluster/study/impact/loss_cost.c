@@ -1,4 +1,4 @@
-#include "cluster/study/impact/figures.h"
+#include "cluster/study/impact/loss_cost.h"
 
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/figures/downtime.h"
@@ -6,31 +6,31 @@
 #include "cluster/judge/figures/site_service.h"
 #include "cluster/study/impact/call_outcomes.h"
 #include "cluster/study/impact/pauses.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 #include "node/base/percentile.h"
 
 #define UNROUTED_STEP_US 100000 /* counting unrouted gateways at every event would be too slow */
 
 #define KEY(name, key) [FIGURE_##name] = #key,
-static const char *const keys[] = {FIGURES_MAP(KEY)};
+static const char *const keys[] = {LOSS_COST_MAP(KEY)};
 
-const char *figures_key(enum figure figure)
+const char *loss_cost_key(enum figure figure)
 {
     return keys[figure];
 }
 
-bool figures_is_time(enum figure figure)
+bool loss_cost_is_time(enum figure figure)
 {
     return strstr(keys[figure], "_ms") != NULL;
 }
 
-int64_t figures_felt(int64_t ms)
+int64_t loss_cost_felt(int64_t ms)
 {
-    return ms >= FIGURES_FELT_MS ? ms : 0;
+    return ms >= LOSS_COST_FELT_MS ? ms : 0;
 }
 
-enum figure figures_like(enum figure of_phones, enum site_kind kind)
+enum figure loss_cost_like(enum figure of_phones, enum site_kind kind)
 {
     return (enum figure)(of_phones + (unsigned)kind * FIGURE_GATEWAYS_HIT);
 }
@@ -53,7 +53,7 @@ struct part {
     int64_t paused_us;
     struct routing_span pauses; /* from the first one to the end of the last; 0: there was none */
     uint32_t logouts;
-    struct figures_timeline timeline;
+    struct loss_cost_timeline timeline;
 };
 
 /* The history goes through the reducer once more, part by part. */
@@ -77,7 +77,7 @@ static struct user *user_of(const struct reading *r, enum site_kind kind, struct
 
 static size_t point_at(const struct part *part, int64_t at_us)
 {
-    return (size_t)((at_us - part->from_us) * FIGURES_POINTS / (part->timeline.length_us + 1));
+    return (size_t)((at_us - part->from_us) * LOSS_COST_POINTS / (part->timeline.length_us + 1));
 }
 
 static uint8_t percent(uint32_t part, uint32_t whole)
@@ -233,7 +233,7 @@ static void read_part(struct reading *r, int64_t from_us, int64_t until_us)
 
 static int64_t ms_of(int64_t us, bool ended)
 {
-    return ended ? us / 1000 : FIGURES_NEVER;
+    return ended ? us / 1000 : LOSS_COST_NEVER;
 }
 
 /* A site that runs on a remnant is slow, but not closed, if a caller got through since its last
@@ -276,7 +276,7 @@ static void sum_up(const struct reading *r, enum site_kind kind, int64_t *ret)
 }
 
 /* Where the phones are when the site has settled without what it lost. */
-static void count_arrivals(const struct reading *r, int64_t lost_us, struct figures *ret)
+static void count_arrivals(const struct reading *r, int64_t lost_us, struct loss_cost *ret)
 {
     for (struct device_id id = {1}; id.v <= r->site.count[SITE_PHONES]; id.v++) {
         const struct site_device *d = &r->site.devices[id.v];
@@ -292,7 +292,7 @@ static void count_arrivals(const struct reading *r, int64_t lost_us, struct figu
     }
 }
 
-static void count_srst(const struct site_state *s, struct figures *ret)
+static void count_srst(const struct site_state *s, struct loss_cost *ret)
 {
     ret->of[FIGURE_PHONES_SRST] = s->srst;
     ret->of[FIGURE_CALLS_SRST] = (int64_t)s->total.srst_calls;
@@ -307,7 +307,7 @@ static void count_srst(const struct site_state *s, struct figures *ret)
     }
 }
 
-static void read_loss(struct reading *r, const struct play *p, struct figures *ret)
+static void read_loss(struct reading *r, const struct play *p, struct loss_cost *ret)
 {
     const struct site_state *s = &r->site;
     const uint64_t control = s->control;
@@ -317,7 +317,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
 
     count_arrivals(r, p->lost_us, ret);
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        sum_up(r, kind, &ret->of[figures_like(FIGURE_PHONES_HIT, kind)]);
+        sum_up(r, kind, &ret->of[loss_cost_like(FIGURE_PHONES_HIT, kind)]);
     }
 
     /* A lost entry is the loss and not its effect, as a lost server is. Its callers use others. */
@@ -346,7 +346,7 @@ static void read_loss(struct reading *r, const struct play *p, struct figures *r
     ret->split_brain = members_count(serving & r->loss->parted & r->loss->unpaired) == 2;
 }
 
-static void read_return(struct reading *r, const struct play *p, struct figures *ret)
+static void read_return(struct reading *r, const struct play *p, struct loss_cost *ret)
 {
     const struct site_state *s = &r->site;
     read_part(r, p->back_us, p->end_us);
@@ -385,8 +385,8 @@ static void count_records(const struct history *h, const struct play *p, int64_t
     ledger_free(&ledger);
 }
 
-void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
-                  const struct baseline *baseline, struct figures *ret)
+void loss_cost_find(const struct history *h, const struct play *p, const struct loss *loss,
+                    const struct baseline *baseline, struct loss_cost *ret)
 {
     struct reading r = {.h = h,
                         .loss = loss,
@@ -394,13 +394,13 @@ void figures_find(const struct history *h, const struct play *p, const struct lo
                         .devices = memory_new(h->devices_n + 1, sizeof(struct user)),
                         .agents = memory_new(h->devices_n + 1, sizeof(struct user))};
     site_state_init(&r.site, h->topology);
-    *ret = (struct figures){.restless = p->restless};
+    *ret = (struct loss_cost){.restless = p->restless};
 
     read_part(&r, h->begin_us, p->lost_us);
     read_loss(&r, p, ret);
 
     struct routing_span paused = r.part.pauses;
-    if (ret->of[FIGURE_ROUTING_GAP] == FIGURES_NEVER) {
+    if (ret->of[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER) {
         paused.until_us = INT64_MAX;
     }
     call_outcomes_count(h, loss, p->lost_us, paused, baseline, ret);

@@ -1,28 +1,28 @@
-/* figures: the cost of one loss in one run, computed from its history. docs/reference/impact.md
+/* loss_cost: the cost of one loss in one run, computed from its history. docs/reference/impact.md
  * defines each figure. */
-#ifndef CLUSTER_STUDY_IMPACT_FIGURES_H
-#define CLUSTER_STUDY_IMPACT_FIGURES_H
+#ifndef CLUSTER_STUDY_IMPACT_LOSS_COST_H
+#define CLUSTER_STUDY_IMPACT_LOSS_COST_H
 
 #include "cluster/judge/check/history/history.h"
 #include "cluster/study/impact/baseline.h"
 #include "cluster/study/impact/play.h"
 #include "node/base/group_set.h"
 
-#define FIGURES_NEVER   INT64_MAX /* a time: the outage had not ended when the site settled */
-#define FIGURES_POINTS  60
-#define FIGURES_FELT_MS 100 /* nobody notices a shorter time, so only the JSON has it */
+#define LOSS_COST_NEVER   INT64_MAX /* a time: the outage had not ended when the site settled */
+#define LOSS_COST_POINTS  60
+#define LOSS_COST_FELT_MS 100 /* nobody notices a shorter time, so only the JSON has it */
 
 /* X(NAME, key). Five figures for each site_kind come first, in the order of that enum: how many
  * were out of service, how many of those did not recover, and three times for the others. */
-#define FIGURES_OF(X, KIND, kind)       \
+#define LOSS_COST_OF(X, KIND, kind)     \
     X(KIND##_HIT, kind##_hit)           \
     X(KIND##_STRANDED, kind##_stranded) \
     X(KIND##_P50, kind##_p50_ms) X(KIND##_P99, kind##_p99_ms) X(KIND##_MAX, kind##_max_ms)
-#define FIGURES_MAP(X)                               \
-    FIGURES_OF(X, PHONES, phones)                    \
-    FIGURES_OF(X, GATEWAYS, gateways)                \
-    FIGURES_OF(X, AGENTS, agents)                    \
-    FIGURES_OF(X, NUMBERS, numbers)                  \
+#define LOSS_COST_MAP(X)                             \
+    LOSS_COST_OF(X, PHONES, phones)                  \
+    LOSS_COST_OF(X, GATEWAYS, gateways)              \
+    LOSS_COST_OF(X, AGENTS, agents)                  \
+    LOSS_COST_OF(X, NUMBERS, numbers)                \
     X(ROUTING_GAP, routing_gap_ms)                   \
     X(CONTROL_GAP, control_gap_ms)                   \
     X(GATEWAYS_UNROUTED, gateways_unrouted)          \
@@ -46,20 +46,20 @@
     X(LEFT_AWAY, left_devices_away)                  \
     X(LEFT_AGENTS, left_agents_out)
 
-#define FIGURES_ENUM(name, key) FIGURE_##name,
-enum figure { FIGURES_MAP(FIGURES_ENUM) FIGURE_COUNT };
-#undef FIGURES_ENUM
+#define LOSS_COST_ENUM(name, key) FIGURE_##name,
+enum figure { LOSS_COST_MAP(LOSS_COST_ENUM) FIGURE_COUNT };
+#undef LOSS_COST_ENUM
 
 /* One phase of the run in equal time slices: the lowest share in service in each, in percent. */
-struct figures_timeline {
+struct loss_cost_timeline {
     int64_t length_us;
-    uint8_t works[SITE_KINDS][FIGURES_POINTS];
-    uint8_t away[FIGURES_POINTS]; /* the share of devices that were on a backup node */
+    uint8_t works[SITE_KINDS][LOSS_COST_POINTS];
+    uint8_t away[LOSS_COST_POINTS]; /* the share of devices that were on a backup node */
 };
 
-struct figures {
+struct loss_cost {
     int64_t of[FIGURE_COUNT];
-    struct figures_timeline lost, back;
+    struct loss_cost_timeline lost, back;
     /* The state when the site had settled after the loss, indexed by proc.v. */
     uint32_t arrived[PROCS_MAX + 1], carried[PROCS_MAX + 1]; /* phones */
     struct group_set groups[PROCS_MAX + 1];                  /* those of the phones that arrived */
@@ -73,15 +73,15 @@ struct figures {
     uint32_t left_anyway; /* callers who gave up in a routing pause, but also do in the baseline */
 };
 
-const char *figures_key(enum figure figure);
-bool figures_is_time(enum figure figure);
+const char *loss_cost_key(enum figure figure);
+bool loss_cost_is_time(enum figure figure);
 /* The time, or 0 if it is too short to notice. */
-int64_t figures_felt(int64_t ms);
-/* The same figure of another kind: figures_like(FIGURE_PHONES_MAX, SITE_AGENTS). */
-enum figure figures_like(enum figure of_phones, enum site_kind kind);
+int64_t loss_cost_felt(int64_t ms);
+/* The same figure of another kind: loss_cost_like(FIGURE_PHONES_MAX, SITE_AGENTS). */
+enum figure loss_cost_like(enum figure of_phones, enum site_kind kind);
 
 /* `h` is the history of the run that `p` played, after history_prepare. */
-void figures_find(const struct history *h, const struct play *p, const struct loss *loss,
-                  const struct baseline *baseline, struct figures *ret);
+void loss_cost_find(const struct history *h, const struct play *p, const struct loss *loss,
+                    const struct baseline *baseline, struct loss_cost *ret);
 
 #endif

@@ -1,6 +1,6 @@
 #include "cluster/study/impact/loss_entries.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
 

@@ -1,6 +1,6 @@
-#include "cluster/study/impact/fold.h"
+#include "cluster/study/impact/loss_groups.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 
 #include <stdlib.h>
@@ -46,12 +46,12 @@ static bool is_near(int64_t a_ms, int64_t b_ms)
 /* Whether the tables say about the same of both in the column of phones or of agents. */
 static bool users_alike(const struct study_row *a, const struct study_row *b, enum site_kind kind)
 {
-    const int64_t *x = &a->median[figures_like(FIGURE_PHONES_HIT, kind)];
-    const int64_t *y = &b->median[figures_like(FIGURE_PHONES_HIT, kind)];
+    const int64_t *x = &a->median[loss_cost_like(FIGURE_PHONES_HIT, kind)];
+    const int64_t *y = &b->median[loss_cost_like(FIGURE_PHONES_HIT, kind)];
     if (x[FIGURE_PHONES_STRANDED] + y[FIGURE_PHONES_STRANDED] > 0) {
         return x[FIGURE_PHONES_STRANDED] == y[FIGURE_PHONES_STRANDED];
     }
-    if (figures_felt(x[FIGURE_PHONES_MAX]) + figures_felt(y[FIGURE_PHONES_MAX]) == 0) {
+    if (loss_cost_felt(x[FIGURE_PHONES_MAX]) + loss_cost_felt(y[FIGURE_PHONES_MAX]) == 0) {
         return true;
     }
     return x[FIGURE_PHONES_HIT] == y[FIGURE_PHONES_HIT] &&
@@ -79,31 +79,31 @@ static bool is_alike(const struct study_row *a, const struct study_row *b)
            calls_alike(a, b, FIGURE_CALLS_DROPPED) && calls_alike(a, b, FIGURE_RECORDS_MISSING);
 }
 
-static void add(struct fold_list *list, const struct study_row *row)
+static void add(struct loss_groups_list *list, const struct study_row *row)
 {
     uint32_t i = 0;
     while (i < list->n && !is_alike(list->at[i].rows[0], row)) {
         i++;
     }
     if (i == list->n) {
-        const struct fold empty = {.worst = *row};
+        const struct loss_groups empty = {.worst = *row};
         list->at = memory_append(list->at, &list->n, &empty, 1, sizeof empty);
     }
 
-    struct fold *fold = &list->at[i];
+    struct loss_groups *fold = &list->at[i];
     fold->rows = memory_append(fold->rows, &fold->n, &row, 1, sizeof(const struct study_row *));
     for (enum figure f = 0; f < FIGURE_COUNT; f++) {
         fold->worst.median[f] = max(fold->worst.median[f], row->median[f]);
     }
     fold->worst.loss.rerouted = max(fold->worst.loss.rerouted, row->loss.rerouted);
 
-    struct doubt *doubt = &fold->worst.doubt;
+    struct guess_doubt *doubt = &fold->worst.doubt;
     doubt->routing = doubt->routing || row->doubt.routing;
     doubt->phones = doubt->phones || row->doubt.phones;
     doubt->agents = doubt->agents || row->doubt.agents;
 }
 
-struct fold_list fold_list_new(const struct study *s)
+struct loss_groups_list loss_groups_list_new(const struct study *s)
 {
     const struct study_row **rows = memory_new(s->rows_n, sizeof(const struct study_row *));
     uint32_t n = 0;
@@ -114,7 +114,7 @@ struct fold_list fold_list_new(const struct study *s)
     }
     qsort(rows, n, sizeof(const struct study_row *), worst_first);
 
-    struct fold_list list = {0};
+    struct loss_groups_list list = {0};
     for (uint32_t i = 0; i < n; i++) {
         add(&list, rows[i]);
     }
@@ -122,11 +122,11 @@ struct fold_list fold_list_new(const struct study *s)
     return list;
 }
 
-void fold_list_free(struct fold_list *list)
+void loss_groups_list_free(struct loss_groups_list *list)
 {
     for (uint32_t i = 0; i < list->n; i++) {
         free(list->at[i].rows);
     }
     free(list->at);
-    *list = (struct fold_list){0};
+    *list = (struct loss_groups_list){0};
 }

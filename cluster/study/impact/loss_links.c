@@ -1,7 +1,7 @@
 #include "cluster/study/impact/loss_links.h"
 
 #include "cluster/study/impact/branches.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/directory.h"
 
 #include <string.h>

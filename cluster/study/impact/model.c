@@ -2,7 +2,7 @@
 
 #include "cluster/sim/sim_world.h"
 #include "cluster/study/impact/loss_entries.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/ingress.h"
 #include "node/base/minmax.h"
 #include "node/base/raft_timers.h"
@@ -249,7 +249,7 @@ static void release_servers(struct model *m)
 }
 
 void model_lose(struct model *m, const struct loss *loss, bool and_back,
-                const struct baseline *baseline, struct figures *ret)
+                const struct baseline *baseline, struct loss_cost *ret)
 {
     struct history h;
     struct history_row *rows = NULL;
@@ -265,7 +265,7 @@ void model_lose(struct model *m, const struct loss *loss, bool and_back,
     release_servers(m);
     sim_world_history(m->world, &h, &rows);
     history_prepare(&h);
-    figures_find(&h, &m->play, loss, baseline, ret);
+    loss_cost_find(&h, &m->play, loss, baseline, ret);
     history_free(&h);
     free(rows);
 }

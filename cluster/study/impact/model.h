@@ -3,7 +3,7 @@
 #ifndef CLUSTER_STUDY_IMPACT_MODEL_H
 #define CLUSTER_STUDY_IMPACT_MODEL_H
 
-#include "cluster/study/impact/figures.h"
+#include "cluster/study/impact/loss_cost.h"
 
 struct model;
 
@@ -18,6 +18,6 @@ struct baseline model_waiting(const struct model *m);
  * forked child. */
 void model_go_on(struct model *m, struct baseline *baseline);
 void model_lose(struct model *m, const struct loss *loss, bool and_back,
-                const struct baseline *baseline, struct figures *ret);
+                const struct baseline *baseline, struct loss_cost *ret);
 
 #endif

@@ -23,7 +23,7 @@ struct phrase phrase_of(const char *format, ...)
 struct phrase phrase_time(int64_t ms)
 {
     const double seconds = (double)ms / 1000;
-    if (ms == FIGURES_NEVER) {
+    if (ms == LOSS_COST_NEVER) {
         return phrase_of("never");
     }
     if (ms > 0 && ms < 100) {
@@ -80,7 +80,7 @@ struct phrase phrase_devices(int64_t phones, int64_t gateways)
 
 struct phrase phrase_figure(enum figure figure, int64_t value)
 {
-    return figures_is_time(figure) ? phrase_time(value) : phrase_number(value);
+    return loss_cost_is_time(figure) ? phrase_time(value) : phrase_number(value);
 }
 
 bool phrase_varies(const struct study_row *row, enum figure figure)
@@ -100,7 +100,7 @@ struct phrase phrase_range(const struct study_row *row, enum figure figure)
 
 const char *phrase_lead(const struct study_row *row)
 {
-    const struct doubt doubt = row->doubt;
+    const struct guess_doubt doubt = row->doubt;
     const bool figures =
         row->effect <= STUDY_RECOVERS && (doubt.routing || doubt.phones || doubt.agents);
     return doubt.effect || figures ? "If the guesses are right, the loss of " : "The loss of ";
@@ -147,7 +147,7 @@ static struct phrase phones_left(const int64_t *of)
 static struct phrase others_left(const struct study_row *row)
 {
     for (enum site_kind kind = SITE_GATEWAYS; kind < SITE_KINDS; kind++) {
-        const int64_t n = row->median[figures_like(FIGURE_PHONES_STRANDED, kind)];
+        const int64_t n = row->median[loss_cost_like(FIGURE_PHONES_STRANDED, kind)];
         if (n > (kind == SITE_GATEWAYS ? row->loss.rerouted : 0)) {
             return phrase_of("%s out of service", phrase_count(n, nouns[kind]).text);
         }
@@ -158,7 +158,7 @@ static struct phrase others_left(const struct study_row *row)
 static struct phrase lasting_harm(const struct study_row *row, bool with_phones)
 {
     const int64_t *of = row->median;
-    const bool stops = of[FIGURE_ROUTING_GAP] == FIGURES_NEVER;
+    const bool stops = of[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER;
     const bool by_hand =
         of[FIGURE_LEFT_AGENTS] > 0 && of[FIGURE_PHONES_STRANDED] + of[FIGURE_PHONES_SRST] == 0;
 
@@ -209,14 +209,14 @@ static struct phrase interruption(const struct study_row *row)
         return phrase_of("%s", "");
     }
 
-    const int64_t gap = figures_felt(of[FIGURE_ROUTING_GAP]);
+    const int64_t gap = loss_cost_felt(of[FIGURE_ROUTING_GAP]);
     if (2 * gap > of[FIGURE_PHONES_MAX] && (gap >= BRIEF_MS || 2 * gap > longest)) {
         return phrase_of("pauses routing for %s", phrase_time(gap).text);
     }
 
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        const int64_t *users = &of[figures_like(FIGURE_PHONES_HIT, kind)];
-        const int64_t ms = figures_felt(users[FIGURE_PHONES_MAX]);
+        const int64_t *users = &of[loss_cost_like(FIGURE_PHONES_HIT, kind)];
+        const int64_t ms = loss_cost_felt(users[FIGURE_PHONES_MAX]);
         if (ms >= BRIEF_MS || 2 * ms > longest) {
             const int64_t n = users[FIGURE_PHONES_HIT] - users[FIGURE_PHONES_STRANDED];
             return phrase_of("interrupts %s for up to %s", phrase_count(n, nouns[kind]).text,
@@ -280,7 +280,7 @@ static struct phrase marked(struct phrase cell, const char *nothing, bool guesse
 
 static struct phrase users_out(const struct study_row *row, enum site_kind kind)
 {
-    const int64_t *of = &row->median[figures_like(FIGURE_PHONES_HIT, kind)];
+    const int64_t *of = &row->median[loss_cost_like(FIGURE_PHONES_HIT, kind)];
     if (kind == SITE_PHONES && of[FIGURE_PHONES_STRANDED] > 0 && of[FIGURE_PHONES_SRST] > 0) {
         return phrase_of("%s out, %s SRST", phrase_number(of[FIGURE_PHONES_STRANDED]).text,
                          phrase_number(of[FIGURE_PHONES_SRST]).text);
@@ -291,7 +291,7 @@ static struct phrase users_out(const struct study_row *row, enum site_kind kind)
     if (kind == SITE_PHONES && of[FIGURE_PHONES_SRST] > 0) {
         return phrase_of("%s in SRST", phrase_number(of[FIGURE_PHONES_SRST]).text);
     }
-    if (figures_felt(of[FIGURE_PHONES_MAX]) > 0) {
+    if (loss_cost_felt(of[FIGURE_PHONES_MAX]) > 0) {
         return phrase_of("%s for %s", phrase_number(of[FIGURE_PHONES_HIT]).text,
                          phrase_time(of[FIGURE_PHONES_MAX]).text);
     }
@@ -308,7 +308,7 @@ static struct phrase routing_out(const struct study_row *row)
 {
     const struct study_routing routing = study_routing_of(row);
     const char *part = routing.part ? "part " : "";
-    if (routing.ms == FIGURES_NEVER) {
+    if (routing.ms == LOSS_COST_NEVER) {
         return phrase_of("%sstops", part);
     }
     if (routing.ms > 0) {
@@ -328,7 +328,7 @@ struct phrase phrase_brief(const struct study_row *row)
         return phrase_of("not in this design");
     }
 
-    const bool felt = figures_felt(row->median[FIGURE_PHONES_MAX]) > 0;
+    const bool felt = loss_cost_felt(row->median[FIGURE_PHONES_MAX]) > 0;
     const int64_t phones = felt ? row->median[FIGURE_PHONES_HIT] : 0;
     const struct phrase routing = phrase_routing(row);
     const bool pauses = study_routing_of(row).ms > 0;
@@ -348,7 +348,7 @@ struct phrase phrase_brief(const struct study_row *row)
 struct phrase phrase_size(const struct study *s)
 {
     const struct topology *t = &s->site;
-    const uint32_t guessed = members_count(doubt_servers(t, GUESS_SERVER));
+    const uint32_t guessed = members_count(guess_doubt_servers(t, GUESS_SERVER));
     const uint32_t known = members_count(design_servers(t)) - guessed;
     const char *agent = guess_has(t->guessed, GUESS_AGENTS) ? "guessed agent" : "agent";
 
@@ -365,7 +365,7 @@ const char *phrase_no_findings(const struct study *s)
     if (study_only_centre(s) != NULL) {
         return "Apart from the one data centre, what is known shows no flaw.";
     }
-    if (doubt_about_design(&s->site)) {
+    if (guess_doubt_about_design(&s->site)) {
         return "What is known shows no flaw, but the answers to the questions may.";
     }
 
@@ -407,7 +407,7 @@ struct phrase phrase_seeds(const struct study *s)
         least < most ? phrase_of("%u to %u", least, most) : phrase_number(most);
     return phrase_of("Of %s seeds, those with the worst effect give each median. Times of "
                      "phones, agents and routing vary by at most %s.",
-                     seeds.text, phrase_time(max(spread, FIGURES_FELT_MS)).text);
+                     seeds.text, phrase_time(max(spread, LOSS_COST_FELT_MS)).text);
 }
 
 struct phrase phrase_left_out(const struct study *s)

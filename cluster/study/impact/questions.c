@@ -16,7 +16,7 @@ static struct phrase guessed_sides(const struct topology *t, uint64_t servers)
     const uint64_t pgs = design_kind(t, PROC_PG);
     const uint64_t controllers = design_kind(t, PROC_ICM);
     const bool whole = pgs != 0 && (servers == pgs || servers == (pgs | controllers));
-    if (!whole || (servers & ~doubt_servers(t, GUESS_SERVER)) != 0) {
+    if (!whole || (servers & ~guess_doubt_servers(t, GUESS_SERVER)) != 0) {
         return phrase_of("%s", "");
     }
 
@@ -62,7 +62,7 @@ static void add_stake(struct question *q, const char *condition, const char *oth
 static void ask_place(struct question *q, const struct study *s)
 {
     const struct topology *t = &s->site;
-    const uint64_t servers = doubt_servers(t, GUESS_PLACE);
+    const uint64_t servers = guess_doubt_servers(t, GUESS_PLACE);
     const uint32_t n = members_count(servers);
     ASK(q, "Where %s %s stand?", plural_of(n, "does", "do"), names_of(t, servers).text);
 
@@ -81,7 +81,7 @@ static void ask_place(struct question *q, const struct study *s)
 
 static void ask_ctimanager(struct question *q, const struct study *s)
 {
-    const uint64_t sides = doubt_servers(&s->site, GUESS_CTIMANAGER);
+    const uint64_t sides = guess_doubt_servers(&s->site, GUESS_CTIMANAGER);
     ASK(q, "Which CTI Manager %s %s use?", plural_of(members_count(sides), "does", "do"),
         names_of(&s->site, sides).text);
     add_stake(q, "the guess is right",
@@ -111,7 +111,7 @@ static void ask_links(struct question *q, const struct study *s)
 
 static void ask_server(struct question *q, const struct study *s)
 {
-    const uint64_t servers = doubt_servers(&s->site, GUESS_SERVER);
+    const uint64_t servers = guess_doubt_servers(&s->site, GUESS_SERVER);
     const struct phrase sides = guessed_sides(&s->site, servers);
     ASK(q, "Does the site have %s?",
         sides.text[0] != '\0' ? sides.text : names_of(&s->site, servers).text);
@@ -188,7 +188,7 @@ static const struct {
 static bool is_open(const struct study *s, enum guess guess)
 {
     const struct topology *t = &s->site;
-    const bool marked = guess_has(t->guessed, guess) || doubt_servers(t, guess) != 0;
+    const bool marked = guess_has(t->guessed, guess) || guess_doubt_servers(t, guess) != 0;
     switch ((int)guess) {
     case GUESS_TRAFFIC:
         return study_calls_are_guessed(s);
@@ -206,7 +206,7 @@ static bool is_open(const struct study *s, enum guess guess)
 /* Phones that stay out anyway, or with their place, are no reason to ask. */
 static bool is_at_stake(const struct study_row *row, enum guess guess)
 {
-    if (study_routing_of(row).ms == FIGURES_NEVER) {
+    if (study_routing_of(row).ms == LOSS_COST_NEVER) {
         return true;
     }
     if (row->doubt.phones_known) {

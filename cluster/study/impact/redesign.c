@@ -3,7 +3,7 @@
 #include "cluster/site/topology_text.h"
 #include "cluster/study/impact/loss.h"
 #include "cluster/study/impact/phrase.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/directory.h"
 #include "node/base/guess.h"
@@ -737,6 +737,6 @@ char *redesign_lines(const struct redesign *r)
         fputs("policies:\n  login: auto\n", f);
     }
 
-    memory_end(f);
+    memory_text_end(f);
     return text;
 }

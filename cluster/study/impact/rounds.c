@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/study/impact/model.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/tick.h"
 
@@ -39,7 +39,7 @@ static bool is_mirrored(const struct round *r, uint32_t i)
     return r->work->only == NULL && r->study->symmetries[i].original != i;
 }
 
-static void take(const struct round *r, struct study_row *row, const struct figures *run)
+static void take(const struct round *r, struct study_row *row, const struct loss_cost *run)
 {
     const bool first = row->seeds == 0;
     study_add_run(r->study, row, run);
@@ -66,7 +66,7 @@ static void done(void *context, uint64_t piece, const void *result, const char *
     take(r, row, result);
     for (uint32_t i = 0; i < r->study->rows_n; i++) {
         if (is_mirrored(r, i) && r->study->symmetries[i].original == r->rows[piece]) {
-            struct figures mirrored;
+            struct loss_cost mirrored;
             symmetry_apply(&r->study->symmetries[i], &r->study->site, result, &mirrored);
             take(r, &r->study->rows[i], &mirrored);
         }
@@ -149,7 +149,7 @@ static int play_round(struct round r)
     }
     play_copies(
         &r, (struct pool_work){
-                .n = r.rows_n, .result_size = sizeof(struct figures), .run = run, .done = done});
+                .n = r.rows_n, .result_size = sizeof(struct loss_cost), .run = run, .done = done});
 
     free(r.baseline.callers);
     model_free(&r.model);

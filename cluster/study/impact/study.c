@@ -2,7 +2,7 @@
 
 #include "cluster/judge/figures/routing_pause.h"
 #include "cluster/study/impact/branches.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
 
@@ -72,7 +72,7 @@ static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
 {
     int64_t sum = 0;
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        sum += of[figures_like(of_phones, kind)];
+        sum += of[loss_cost_like(of_phones, kind)];
     }
     return sum;
 }
@@ -80,16 +80,16 @@ static int64_t sum_of_kinds(const int64_t *of, enum figure of_phones)
 static int64_t longest_ms(const int64_t *of)
 {
     int64_t ms = of[FIGURE_ROUTING_GAP];
-    if (of[FIGURE_UNROUTED_TIME] != FIGURES_NEVER) {
+    if (of[FIGURE_UNROUTED_TIME] != LOSS_COST_NEVER) {
         ms = max(ms, of[FIGURE_UNROUTED_TIME]);
     }
     for (enum site_kind kind = 0; kind < SITE_KINDS; kind++) {
-        ms = max(ms, of[figures_like(FIGURE_PHONES_MAX, kind)]);
+        ms = max(ms, of[loss_cost_like(FIGURE_PHONES_MAX, kind)]);
     }
-    return figures_felt(ms);
+    return loss_cost_felt(ms);
 }
 
-uint32_t study_moved(const struct figures *run)
+uint32_t study_moved(const struct loss_cost *run)
 {
     uint32_t phones = 0;
     for (uint32_t v = 1; v <= PROCS_MAX; v++) {
@@ -98,11 +98,11 @@ uint32_t study_moved(const struct figures *run)
     return phones;
 }
 
-static enum study_effect effect_of(const struct study_row *row, const struct figures *run)
+static enum study_effect effect_of(const struct study_row *row, const struct loss_cost *run)
 {
     const struct loss *loss = &row->loss;
     const int64_t *of = run->of;
-    if (of[FIGURE_ROUTING_GAP] == FIGURES_NEVER || run->no_phone) {
+    if (of[FIGURE_ROUTING_GAP] == LOSS_COST_NEVER || run->no_phone) {
         return STUDY_OUTAGE;
     }
     if (sum_of_kinds(of, FIGURE_PHONES_STRANDED) + of[FIGURE_PHONES_SRST] > loss->rerouted ||
@@ -118,11 +118,11 @@ static enum study_effect effect_of(const struct study_row *row, const struct fig
 }
 
 /* Of the runs with the worst effect, the one that has the median of a figure. */
-static const struct figures *median_run(const struct study_row *row, enum figure figure)
+static const struct loss_cost *median_run(const struct study_row *row, enum figure figure)
 {
-    for (const struct figures *run = row->runs;; run++) {
+    for (const struct loss_cost *run = row->runs;; run++) {
         uint32_t before = 0;
-        for (const struct figures *other = row->runs; other < row->runs + row->seeds; other++) {
+        for (const struct loss_cost *other = row->runs; other < row->runs + row->seeds; other++) {
             const bool less = other->of[figure] < run->of[figure] ||
                               (other->of[figure] == run->of[figure] && other < run);
             before += less && effect_of(row, other) == row->effect;
@@ -141,7 +141,7 @@ uint32_t study_whole_runs(const struct study_row *row)
     return row->seeds;
 }
 
-void study_add_run(const struct study *s, struct study_row *row, const struct figures *run)
+void study_add_run(const struct study *s, struct study_row *row, const struct loss_cost *run)
 {
     const struct topology *t = &s->site;
     if (study_whole_runs(row) == 0) {
@@ -170,7 +170,7 @@ void study_add_run(const struct study *s, struct study_row *row, const struct fi
         row->max[f] = max(row->max[f], run->of[f]);
     }
 
-    row->doubt = doubt_of(t, &row->loss, row->median);
+    row->doubt = guess_doubt_of(t, &row->loss, row->median);
     row->no_gateway = t->gateways_n > 0 && row->median[FIGURE_GATEWAYS_STRANDED] == t->gateways_n;
 }
 
@@ -178,7 +178,7 @@ static const enum figure leading[] = {FIGURE_ROUTING_GAP, FIGURE_PHONES_MAX, FIG
 
 static int64_t spread_of(const struct study_row *row, enum figure f)
 {
-    if (row->max[f] == FIGURES_NEVER) {
+    if (row->max[f] == LOSS_COST_NEVER) {
         return 0;
     }
     return row->max[f] - row->min[f];
@@ -264,7 +264,7 @@ bool study_spreads(const struct study_row *row)
 const struct study_row *study_only_centre(const struct study *s)
 {
     STUDY_EACH (row, s) {
-        if (study_is_fact(row) && doubt_is_only_centre(&s->site, &row->loss)) {
+        if (study_is_fact(row) && guess_doubt_is_only_centre(&s->site, &row->loss)) {
             return row;
         }
     }
@@ -303,17 +303,17 @@ int64_t study_known_harm(const struct study_row *row)
 struct study_routing study_routing_of(const struct study_row *row)
 {
     const int64_t *of = row->median;
-    const int64_t gap = figures_felt(of[FIGURE_ROUTING_GAP]);
-    if (gap == FIGURES_NEVER || row->no_gateway) {
-        return (struct study_routing){false, FIGURES_NEVER};
+    const int64_t gap = loss_cost_felt(of[FIGURE_ROUTING_GAP]);
+    if (gap == LOSS_COST_NEVER || row->no_gateway) {
+        return (struct study_routing){false, LOSS_COST_NEVER};
     }
     if (of[FIGURE_NUMBERS_STRANDED] + of[FIGURE_GATEWAYS_STRANDED] > row->loss.rerouted ||
         of[FIGURE_GATEWAYS_UNROUTED] > 0 || row->channels.lacking > 0) {
-        return (struct study_routing){true, FIGURES_NEVER};
+        return (struct study_routing){true, LOSS_COST_NEVER};
     }
 
     const int64_t gateways = max(of[FIGURE_GATEWAYS_MAX], of[FIGURE_UNROUTED_TIME]);
-    const int64_t part = figures_felt(max(of[FIGURE_NUMBERS_MAX], gateways));
+    const int64_t part = loss_cost_felt(max(of[FIGURE_NUMBERS_MAX], gateways));
     if (part > 2 * gap) {
         return (struct study_routing){true, part};
     }
@@ -328,10 +328,10 @@ int64_t study_longest_ms(const struct study_row *row)
 /* The lasting part of a figure: a count as it is, and for a time 1 if it never ends, else 0. */
 static int64_t lasting(const struct study_row *row, enum figure figure)
 {
-    if (!figures_is_time(figure)) {
+    if (!loss_cost_is_time(figure)) {
         return row->median[figure];
     }
-    return row->median[figure] == FIGURES_NEVER ? 1 : 0;
+    return row->median[figure] == LOSS_COST_NEVER ? 1 : 0;
 }
 
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure)

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_STUDY_IMPACT_STUDY_H
 #define CLUSTER_STUDY_IMPACT_STUDY_H
 
-#include "cluster/study/impact/doubt.h"
+#include "cluster/study/impact/guess_doubt.h"
 #include "cluster/study/impact/symmetry.h"
 
 #define STUDY_SEEDS_LEAST 3
@@ -21,16 +21,16 @@ enum study_effect { STUDY_EFFECT_MAP(STUDY_ENUM) STUDY_EFFECTS };
 
 struct study_row {
     struct loss loss;
-    struct figures *runs;          /* of the seeds 1 to n */
-    uint32_t seeds;                /* 0: it has not been played */
-    enum study_effect effect;      /* the worst of any seed */
-    uint32_t seeds_worst;          /* the seeds with that effect; the next two use only those */
-    const struct figures *typical; /* the run with the median routing gap */
+    struct loss_cost *runs;          /* of the seeds 1 to n */
+    uint32_t seeds;                  /* 0: it has not been played */
+    enum study_effect effect;        /* the worst of any seed */
+    uint32_t seeds_worst;            /* the seeds with that effect; the next two use only those */
+    const struct loss_cost *typical; /* the run with the median routing gap */
     int64_t median[FIGURE_COUNT];
     int64_t min[FIGURE_COUNT], max[FIGURE_COUNT]; /* of all seeds */
     struct loss_channels channels; /* none are lacking while they or the traffic are guessed */
     bool no_gateway;               /* the site has gateways, and all stay out */
-    struct doubt doubt;
+    struct guess_doubt doubt;
     bool calls_guessed; /* its counts of calls are not those of the site */
 };
 
@@ -62,7 +62,7 @@ struct study_work {
 struct study *study_new(const struct topology *site, enum loss_how how);
 void study_free(struct study **study);
 
-void study_add_run(const struct study *s, struct study_row *row, const struct figures *run);
+void study_add_run(const struct study *s, struct study_row *row, const struct loss_cost *run);
 /* The number of runs that include the repair. A first look has none, and is replaced by the first
  * complete run. */
 uint32_t study_whole_runs(const struct study_row *row);
@@ -98,13 +98,13 @@ int64_t study_known_harm(const struct study_row *row);
 /* For how long new calls fail: all of them, or with `part` only some. */
 struct study_routing {
     bool part;
-    int64_t ms; /* 0: none fail; FIGURES_NEVER: until the repair */
+    int64_t ms; /* 0: none fail; LOSS_COST_NEVER: until the repair */
 };
 struct study_routing study_routing_of(const struct study_row *row);
 /* The longest interruption of routing, or of a user who comes back; 0: none is felt. */
 int64_t study_longest_ms(const struct study_row *row);
 /* The phones that registered with another node. */
-uint32_t study_moved(const struct figures *run);
+uint32_t study_moved(const struct loss_cost *run);
 /* The servers whose loss together with this one is worse than either alone: it raises a count, or
  * makes a time endless. */
 uint64_t study_further(const struct study *s, const struct study_row *row, enum figure figure);

@@ -1,7 +1,7 @@
-#include "cluster/study/impact/sheet.h"
+#include "cluster/study/impact/summary_sheet.h"
 
 #include "cluster/study/impact/card.h"
-#include "cluster/study/impact/fold.h"
+#include "cluster/study/impact/loss_groups.h"
 #include "cluster/study/impact/phrase.h"
 #include "cluster/study/impact/short_names.h"
 #include "cluster/study/impact/wiring_svg.h"
@@ -75,14 +75,14 @@ static int lines_of(int width, struct font font, int across)
     return 1 + width * font.size * font.percent / 100 / (across * WRAP_PERCENT);
 }
 
-struct sheet sheet_begin(FILE *f, const struct study *s, const char *answer)
+struct summary_sheet summary_sheet_begin(FILE *f, const struct study *s, const char *answer)
 {
     const int title = lines_of(width_of(s->site.name, false), title_font, SHEET_WIDTH);
     const int text = lines_of(width_of(answer, true), answer_font, SHEET_WIDTH);
     const int picture = min(wiring_svg_sheet_height(&s->site, SHEET_WIDTH), PICTURE_HEIGHT);
-    return (struct sheet){f, &s->site,
-                          SHEET_HEIGHT - FIXED_HEIGHT - title * title_font.line -
-                              text * answer_font.line - picture};
+    return (struct summary_sheet){f, &s->site,
+                                  SHEET_HEIGHT - FIXED_HEIGHT - title * title_font.line -
+                                      text * answer_font.line - picture};
 }
 
 /* -- Questions. -- */
@@ -109,7 +109,7 @@ static int height_of_questions(const struct topology *t, const struct questions 
     return rest > 0 ? height + height_of_item(rest) : height;
 }
 
-void sheet_write_questions(struct sheet *sheet, const struct questions *all)
+void summary_sheet_write_questions(struct summary_sheet *sheet, const struct questions *all)
 {
     if (all->n == 0) {
         return;
@@ -138,7 +138,7 @@ void sheet_write_questions(struct sheet *sheet, const struct questions *all)
 
 static const char *change_of(const struct finding *one)
 {
-    return one->change.text[0] != '\0' ? one->change.text : FINDINGS_NO_CHANGE;
+    return one->change.text[0] != '\0' ? one->change.text : DESIGN_FINDINGS_NO_CHANGE;
 }
 
 /* A brief finding has only the flaw and its remedy. */
@@ -153,8 +153,8 @@ static int height_of_finding(const struct topology *t, const struct finding *one
 }
 
 /* How many findings fit into `room`. */
-static uint32_t findings_within(const struct topology *t, const struct findings *all, bool brief,
-                                int room)
+static uint32_t findings_within(const struct topology *t, const struct design_findings *all,
+                                bool brief, int room)
 {
     uint32_t n = 0;
     for (; n < all->n && height_of_finding(t, &all->at[n], brief) <= room; n++) {
@@ -175,10 +175,10 @@ static void write_finding(FILE *f, const struct topology *t, const struct findin
     short_names_write(f, t, brief ? "" : one->after);
 }
 
-void sheet_write_findings(struct sheet *sheet, const struct impact_site *site)
+void summary_sheet_write_findings(struct summary_sheet *sheet, const struct impact_site *site)
 {
     const struct topology *t = sheet->site;
-    const struct findings *all = &site->findings;
+    const struct design_findings *all = &site->findings;
     if (all->n == 0) {
         fprintf(sheet->f, "<p>None. %s</p>", phrase_no_findings(site->study));
         sheet->room -= 2 * text_font.line;
@@ -207,7 +207,7 @@ void sheet_write_findings(struct sheet *sheet, const struct impact_site *site)
 /* -- The table. -- */
 
 /* The width of the first `n` names of a fold, with the words for the others. */
-static int width_of_names(const struct topology *t, const struct fold *fold, uint32_t n)
+static int width_of_names(const struct topology *t, const struct loss_groups *fold, uint32_t n)
 {
     int width = n < fold->n ? width_of(MORE, false) : 0;
     for (uint32_t i = 0; i < n; i++) {
@@ -217,7 +217,7 @@ static int width_of_names(const struct topology *t, const struct fold *fold, uin
 }
 
 /* How many names of a fold fit on so many lines. The first always does. */
-static uint32_t names_within(const struct topology *t, const struct fold *fold, int lines)
+static uint32_t names_within(const struct topology *t, const struct loss_groups *fold, int lines)
 {
     uint32_t n = fold->n;
     while (n > 1 && lines_of(width_of_names(t, fold, n), text_font, NAMES_WIDTH) > lines) {
@@ -226,14 +226,14 @@ static uint32_t names_within(const struct topology *t, const struct fold *fold, 
     return n;
 }
 
-static int height_of_fold(const struct topology *t, const struct fold *fold, int lines)
+static int height_of_fold(const struct topology *t, const struct loss_groups *fold, int lines)
 {
     const int width = width_of_names(t, fold, names_within(t, fold, lines));
     return ROW_GAP + text_font.line * lines_of(width, text_font, NAMES_WIDTH);
 }
 
-static uint32_t folds_within(const struct topology *t, const struct fold_list *folds, int lines,
-                             int room)
+static uint32_t folds_within(const struct topology *t, const struct loss_groups_list *folds,
+                             int lines, int room)
 {
     uint32_t n = 0;
     for (; n < folds->n && height_of_fold(t, &folds->at[n], lines) <= room; n++) {
@@ -242,7 +242,7 @@ static uint32_t folds_within(const struct topology *t, const struct fold_list *f
     return n;
 }
 
-static void write_fold(FILE *f, const struct study *s, const struct fold *fold, int lines)
+static void write_fold(FILE *f, const struct study *s, const struct loss_groups *fold, int lines)
 {
     const uint32_t named = names_within(&s->site, fold, lines);
     fprintf(f, "<tr data-losses=%u><td>", fold->n);
@@ -260,7 +260,7 @@ static void write_fold(FILE *f, const struct study *s, const struct fold *fold, 
 }
 
 /* The last row counts the losses of the folds from `first` on, by effect. */
-static void write_rest(FILE *f, const struct topology *t, const struct fold_list *folds,
+static void write_rest(FILE *f, const struct topology *t, const struct loss_groups_list *folds,
                        uint32_t first)
 {
     uint32_t counts[STUDY_EFFECTS] = {0};
@@ -289,10 +289,10 @@ static void write_rest(FILE *f, const struct topology *t, const struct fold_list
     }
 }
 
-void sheet_write_losses(struct sheet *sheet, const struct study *s)
+void summary_sheet_write_losses(struct summary_sheet *sheet, const struct study *s)
 {
     const struct topology *t = sheet->site;
-    struct fold_list folds = fold_list_new(s);
+    struct loss_groups_list folds = loss_groups_list_new(s);
     int lines = NAME_LINES_MAX;
     while (lines > 1 && folds_within(t, &folds, lines, sheet->room) < folds.n) {
         lines--;
@@ -311,5 +311,5 @@ void sheet_write_losses(struct sheet *sheet, const struct study *s)
     }
 
     sheet->room = 0;
-    fold_list_free(&folds);
+    loss_groups_list_free(&folds);
 }

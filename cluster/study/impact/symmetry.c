@@ -5,7 +5,7 @@
  * equal losses, and equal colours say which vertex takes which part. */
 #include "cluster/study/impact/symmetry.h"
 
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/checksum.h"
 #include "node/base/minmax.h"
 
@@ -361,7 +361,7 @@ static uint64_t rename_procs(const struct symmetry *s, uint64_t procs)
 }
 
 void symmetry_apply(const struct symmetry *s, const struct topology *t,
-                    const struct figures *original, struct figures *ret)
+                    const struct loss_cost *original, struct loss_cost *ret)
 {
     *ret = *original;
     ret->took_over = rename_procs(s, original->took_over);

@@ -5,7 +5,7 @@
 #ifndef CLUSTER_STUDY_IMPACT_SYMMETRY_H
 #define CLUSTER_STUDY_IMPACT_SYMMETRY_H
 
-#include "cluster/study/impact/figures.h"
+#include "cluster/study/impact/loss_cost.h"
 
 /* How a loss follows from an earlier one. */
 struct symmetry {
@@ -18,6 +18,6 @@ struct symmetry {
 struct symmetry *symmetry_find(const struct topology *t, const struct loss_list *losses);
 /* The figures of a loss, from those of its original. */
 void symmetry_apply(const struct symmetry *s, const struct topology *t,
-                    const struct figures *original, struct figures *ret);
+                    const struct loss_cost *original, struct loss_cost *ret);
 
 #endif

@@ -126,9 +126,9 @@ static void draw_box(FILE *f, const struct wiring_box *b, int height, bool guess
 static bool is_guessed(const struct topology *t, const struct wiring_wire *wire)
 {
     if (strcmp(wire->kind, "cti") == 0) {
-        return (wire->to->procs & doubt_servers(t, GUESS_CTIMANAGER)) != 0;
+        return (wire->to->procs & guess_doubt_servers(t, GUESS_CTIMANAGER)) != 0;
     }
-    return ((wire->from->procs | wire->to->procs) & doubt_servers(t, GUESS_SERVER)) != 0;
+    return ((wire->from->procs | wire->to->procs) & guess_doubt_servers(t, GUESS_SERVER)) != 0;
 }
 
 /* The cards reuse the picture with full boxes, by its id. */
@@ -146,7 +146,7 @@ static void draw(FILE *f, const struct topology *t, struct wiring_size size, uin
     }
     for (const struct wiring_box *b = layout->boxes; b < layout->boxes + WIRING_BOXES_MAX; b++) {
         if (b->name != NULL) {
-            draw_box(f, b, height, (b->procs & doubt_servers(t, GUESS_SERVER)) != 0);
+            draw_box(f, b, height, (b->procs & guess_doubt_servers(t, GUESS_SERVER)) != 0);
         }
     }
     fputs("</g>", f);

@@ -1,7 +1,7 @@
 #include "cluster/study/sweep/sweep.h"
 
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/delivered.h"
+#include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/run_folder.h"
 #include "cluster/site/yaml_edit.h"
 #include "cluster/study/sweep/sweep_labels.h"
@@ -20,21 +20,21 @@
 
 static int open_scenario(struct sweep *s)
 {
-    char path[DELIVERED_PATH_MAX];
+    char path[BUNDLED_FILES_PATH_MAX];
     const char *word = s->ask.word;
-    if (strpbrk(word, "./") != NULL || delivered_path("scenarios", word, path, sizeof path) ||
-        delivered_path("lessons", word, path, sizeof path)) {
+    if (strpbrk(word, "./") != NULL || bundled_files_path("scenarios", word, path, sizeof path) ||
+        bundled_files_path("lessons", word, path, sizeof path)) {
         return scenario_open(word, &s->files, &s->scenario);
     }
 
-    s->supplied = delivered_path("experiments", word, path, sizeof path);
+    s->supplied = bundled_files_path("experiments", word, path, sizeof path);
     if (s->supplied) {
         return scenario_open(path, &s->files, &s->scenario);
     }
 
-    struct delivered experiments;
+    struct bundled_files experiments;
     struct nearest near = nearest_to(word);
-    delivered_offer("experiments", &experiments, &near);
+    bundled_files_offer("experiments", &experiments, &near);
     if (strcmp(word, "list") == 0) {
         return outcome_error(OUTCOME_USAGE, HELP "      rehome sweep election-timeout",
                              "there is no experiment 'list'; the help names the supplied ones");

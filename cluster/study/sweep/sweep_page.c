@@ -5,7 +5,7 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/study/sweep/sweep_charts.h"
 #include "cluster/study/sweep/sweep_sum.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/page_style.h"
@@ -30,7 +30,7 @@ static void put_chart(FILE *out, const struct sweep_chart *c, struct graph *g, u
     size_t length = 0;
     FILE *picture = memory_text(&svg, &length);
     graph_write(g, GRAPH_WIDE, picture);
-    memory_end(picture);
+    memory_text_end(picture);
 
     PUT(out, "narrow-chart", g->title, g->subtitle);
     graph_write(g, GRAPH_NARROW, out);
@@ -294,7 +294,7 @@ static void put_scenario(FILE *out, const struct scenario *scenario)
     size_t length = 0;
     FILE *file = memory_text(&text, &length);
     scenario_file_print(file, scenario);
-    memory_end(file);
+    memory_text_end(file);
 
     for (char *rest = text; rest != NULL;) {
         page_text(out, strsep(&rest, "\n"));

@@ -11,7 +11,7 @@
 #include "cluster/site/topology_text.h"
 #include "cluster/site/yaml_edit.h"
 #include "cluster/study/sweep/setting.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
@@ -27,7 +27,7 @@ static char *text_of(json_t *tree)
     size_t length = 0;
     FILE *out = memory_text(&text, &length);
     yaml_edit_put_file(out, tree);
-    memory_end(out);
+    memory_text_end(out);
     return text;
 }
 
@@ -115,7 +115,7 @@ static int edit_scenario(struct variant *v, struct scenario **ret)
     size_t length = 0;
     FILE *out = memory_text(&complaints, &length);
     const enum err err = scenario_file_parse("scenario", text, out, ret);
-    memory_end(out);
+    memory_text_end(out);
 
     const int code = err == ERR_OK ? OUTCOME_DONE : refuse(v->settings, true, complaints);
     free(complaints);
@@ -131,7 +131,7 @@ static int read_topology(const struct scenario *s, struct topology *t, char **re
         FILE *out = memory_text(ret_text, &length);
         scenario_topology(&s->site, NULL, t);
         topology_text_write(out, t);
-        memory_end(out);
+        memory_text_end(out);
         return OUTCOME_DONE;
     }
 
@@ -200,7 +200,7 @@ static int edit_topology(struct variant *v, const struct scenario *s, struct top
     size_t length = 0;
     FILE *out = memory_text(&complaints, &length);
     const enum err err = topology_file_parse("topology", v->topology_text, out, ret);
-    memory_end(out);
+    memory_text_end(out);
 
     if (err != ERR_OK) {
         code = refuse(v->settings, false, complaints);
@@ -255,7 +255,7 @@ static void describe(struct variant *v, const struct scenario *s, const struct t
     FILE *out = memory_text(&v->warnings, &length);
     topology_notes_settings(t, out);
     scenario_limits_note(s, NULL, out);
-    memory_end(out);
+    memory_text_end(out);
 
     /* The classroom makes no lookups unless the file asks for them, and would play another run. */
     if (scenario_lookups(s) > 0) {

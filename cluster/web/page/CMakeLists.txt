@@ -28,7 +28,7 @@ rehome_embed(fragments_source page_fragments_html page_fragments.html)
 
 rehome_library(page
     SOURCES
-        against.c
+        comparison.c
         bands.c
         chart.c
         legend.c

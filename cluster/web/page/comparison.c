@@ -1,4 +1,4 @@
-#include "cluster/web/page/against.h"
+#include "cluster/web/page/comparison.h"
 
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/recording/run_settings.h"
@@ -221,7 +221,7 @@ static void overlay(FILE *f, const struct judged *const runs[2], const char *tit
     fputs("</svg></div></section>", f);
 }
 
-void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2])
+void comparison_write(FILE *f, const struct judged *const runs[2], const char *const names[2])
 {
     page_fragment(f, "head");
     page_printf(f, "%s against %s", names[0], names[1]);

@@ -1,12 +1,12 @@
-/* against: a page that compares two runs, aligned on their first fault. */
-#ifndef CLUSTER_WEB_PAGE_AGAINST_H
-#define CLUSTER_WEB_PAGE_AGAINST_H
+/* comparison: a page that compares two runs, aligned on their first fault. */
+#ifndef CLUSTER_WEB_PAGE_COMPARISON_H
+#define CLUSTER_WEB_PAGE_COMPARISON_H
 
 #include "cluster/judge/recording/judged.h"
 
 #include <stdio.h>
 
 /* Both runs must have a fault. */
-void against_write(FILE *f, const struct judged *const runs[2], const char *const names[2]);
+void comparison_write(FILE *f, const struct judged *const runs[2], const char *const names[2]);
 
 #endif

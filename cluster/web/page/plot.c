@@ -101,10 +101,10 @@ static void count_service(const struct run_figures *figures, enum plot_level lev
     }
 }
 
-static void add_changes(const struct numbers *times, int change, struct plot_span s,
+static void add_changes(const struct sorted_keys *times, int change, struct plot_span s,
                         struct plot_curve *c)
 {
-    const size_t before = numbers_until(times, s.from);
+    const size_t before = sorted_keys_until(times, s.from);
     c->of[0] += change * (int64_t)before;
 
     for (size_t i = before; i < times->n && times->at[i] <= s.until; i++) {

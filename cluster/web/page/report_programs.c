@@ -86,7 +86,7 @@ static void draw_lines(FILE *f, const struct program *p, struct plot_span s)
     plot_label(f, 2 * LANE_HEIGHT - 5, "output");
 
     for (size_t i = 0; i < json_array_size(p->lines); i++) {
-        const struct program_line line = programs_line(p, i);
+        const struct program_line line = run_programs_line(p, i);
         const int x = plot_x(s, line.at_us);
         if (x <= drawn_x) {
             continue;
@@ -152,7 +152,7 @@ static void table(FILE *f, const struct axis *a, const struct program *p)
 
     page_fragment(f, "program-table");
     for (size_t i = 0; i < n; i++) {
-        const struct program_line line = programs_line(p, i);
+        const struct program_line line = run_programs_line(p, i);
         for (; next < a->marks + a->marks_n && next->at_us <= line.at_us; next++) {
             omitted_row(f, &omitted);
             mark_row(f, a, next);
@@ -216,7 +216,7 @@ static void judge_section(FILE *f, const struct program *p, size_t number)
 
     fputs("<div class=\"scroll tall\"><code>", f);
     for (size_t i = n > JUDGE_LINES_MAX ? n - JUDGE_LINES_MAX : 0; i < n; i++) {
-        page_text(f, programs_line(p, i).text);
+        page_text(f, run_programs_line(p, i).text);
         fputs("<br>", f);
     }
     fputs("</code></div></section>", f);
@@ -226,10 +226,10 @@ void report_programs_write(FILE *f, const struct judged *j)
 {
     struct axis a = axis_of(j);
     struct program p;
-    for (size_t i = 0; programs_at(j->programs, "judges", i, &p); i++) {
+    for (size_t i = 0; run_programs_at(j->programs, "judges", i, &p); i++) {
         judge_section(f, &p, i + 1);
     }
-    for (size_t i = 0; programs_at(j->programs, "with", i, &p); i++) {
+    for (size_t i = 0; run_programs_at(j->programs, "with", i, &p); i++) {
         section(f, &a, &p, i + 1);
     }
     free(a.marks);

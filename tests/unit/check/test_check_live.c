@@ -1,4 +1,4 @@
-#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "node/base/wiped.h"
@@ -122,11 +122,11 @@ static enum verdict judged_by(check_judge *judge)
     return result.verdict;
 }
 
-static void expect_by_design(enum prospect_obstacle obstacle)
+static void expect_by_design(enum expected_service_obstacle obstacle)
 {
     assert_int_not_equal(judged_by(check_live_2), VERDICT_FAIL);
     assert_int_equal(result.cases.reasons_n, 1);
-    assert_string_equal(result.cases.excused[0].why, prospect_text(obstacle));
+    assert_string_equal(result.cases.excused[0].why, expected_service_text(obstacle));
 }
 
 /* -- LIVE-2. -- */
@@ -182,17 +182,17 @@ TEST(test_check_live__a_fleet_that_reaches_no_node_is_out_by_design)
     cut(GOOD_FLEET, GOOD_SUB1, HEAL);
     cut(GOOD_FLEET, GOOD_SUB2, HEAL);
 
-    expect_by_design(PROSPECT_NO_NODE);
+    expect_by_design(EXPECTED_SERVICE_NO_NODE);
 }
 
 TEST(test_check_live__an_outage_by_design_names_the_server_that_is_missing)
 {
     const struct {
         struct proc_id dead[2];
-        enum prospect_obstacle obstacle;
-    } rows[] = {{{GOOD_PGB, GOOD_SUB1}, PROSPECT_NO_MANAGER},
-                {{GOOD_PGB, GOOD_PGA}, PROSPECT_NO_SIDE},
-                {{GOOD_PGB, GOOD_ICMA}, PROSPECT_NO_CONTROLLER}};
+        enum expected_service_obstacle obstacle;
+    } rows[] = {{{GOOD_PGB, GOOD_SUB1}, EXPECTED_SERVICE_NO_MANAGER},
+                {{GOOD_PGB, GOOD_PGA}, EXPECTED_SERVICE_NO_SIDE},
+                {{GOOD_PGB, GOOD_ICMA}, EXPECTED_SERVICE_NO_CONTROLLER}};
 
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         begin();
@@ -211,7 +211,7 @@ TEST(test_check_live__nodes_without_a_majority_are_out_by_design)
     cut_from_leader(GOOD_SUB1, HEAL, S);
     good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", CUT);
 
-    expect_by_design(PROSPECT_NO_MAJORITY);
+    expect_by_design(EXPECTED_SERVICE_NO_MAJORITY);
 }
 
 /* sub1 and sub2 run, and sub2 refuses its vote. Only a lost disk is a reason for that. */
@@ -227,7 +227,7 @@ TEST(test_check_live__a_node_without_its_log_makes_no_majority)
         if (wiped) {
             struct event *start = good_run_find(EVENT_PROCESS_START, GOOD_SUB2, 0);
             snprintf(start->text, sizeof start->text, WIPED_START_TEXT);
-            expect_by_design(PROSPECT_NO_MAJORITY);
+            expect_by_design(EXPECTED_SERVICE_NO_MAJORITY);
         } else {
             assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
         }
@@ -240,7 +240,7 @@ TEST(test_check_live__a_leader_with_a_majority_need_not_give_way)
     cut_from_leader(GOOD_SUB1, HEAL, S);
     cut(GOOD_FLEET, GOOD_SUB2, HEAL);
 
-    expect_by_design(PROSPECT_LEADER_STAYS);
+    expect_by_design(EXPECTED_SERVICE_LEADER_STAYS);
 }
 
 TEST(test_check_live__a_number_must_not_turn_all_callers_away)
@@ -284,7 +284,7 @@ TEST(test_check_live__callers_queue_by_design_for_agents_beyond_a_cut)
     cut(GOOD_SUB1, GOOD_SUB2, HEAL);
     queue_in_vain();
 
-    expect_by_design(PROSPECT_NODES_APART);
+    expect_by_design(EXPECTED_SERVICE_NODES_APART);
 }
 
 TEST(test_check_live__a_gateway_whose_calls_are_all_refused_is_not_served)
@@ -308,7 +308,7 @@ TEST(test_check_live__a_call_cannot_cross_a_cut_between_serving_nodes)
     cut(GOOD_SUB1, GOOD_SUB2, HEAL);
     turn_away(3);
 
-    expect_by_design(PROSPECT_NODES_APART);
+    expect_by_design(EXPECTED_SERVICE_NODES_APART);
 }
 
 TEST(test_check_live__controller_side_b_needs_more_than_half_of_the_pg_sides)
@@ -319,7 +319,7 @@ TEST(test_check_live__controller_side_b_needs_more_than_half_of_the_pg_sides)
     good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", CUT);
     turn_away(3);
 
-    expect_by_design(PROSPECT_NO_ROUTER);
+    expect_by_design(EXPECTED_SERVICE_NO_ROUTER);
 }
 
 TEST(test_check_live__a_side_that_lost_all_desktops_must_hand_over)
@@ -339,7 +339,7 @@ TEST(test_check_live__a_side_with_other_clients_stays_by_design)
     (void)add_proc(PROC_FLEET, SIDE_NONE);
     cut(GOOD_FLEET, GOOD_PGA, HEAL);
 
-    expect_by_design(PROSPECT_SIDE_STAYS);
+    expect_by_design(EXPECTED_SERVICE_SIDE_STAYS);
 }
 
 /* -- LIVE-1. -- */

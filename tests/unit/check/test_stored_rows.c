@@ -1,45 +1,45 @@
-#include "cluster/judge/check/ledger/stored.h"
+#include "cluster/judge/check/ledger/stored_rows.h"
 #include "node/base/wiped.h"
 #include "tests/unit/check/good_icm.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
 
-static struct stored stored;
+static struct stored_rows stored;
 
 static void compare(void)
 {
     good_run_finish();
-    stored_find(&good, &stored);
+    stored_rows_find(&good, &stored);
 }
 
 static void release(void)
 {
-    stored_free(&stored);
+    stored_rows_free(&stored);
     history_free(&good);
 }
 
-TEST(test_stored__a_missing_row_is_found_by_call_and_phone)
+TEST(test_stored_rows__a_missing_row_is_found_by_call_and_phone)
 {
     good_run_make();
     const struct history_leg leg = good_legs[GOOD_LEG_DONE];
     compare();
     assert_int_equal(stored.gone_n, 0);
     assert_int_equal(stored.rows_n, good.rows_n);
-    assert_false(stored_lost(&stored, leg.call, leg.device));
+    assert_false(stored_rows_lost(&stored, leg.call, leg.device));
     release();
 
     good_run_make();
     good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
     compare();
     assert_int_equal(stored.gone_n, 1);
-    assert_true(stored_lost(&stored, leg.call, leg.device));
-    assert_false(stored_lost(&stored, leg.call, (struct device_id){GOOD_GATEWAY}));
-    assert_false(stored_lost(&stored, good_legs[GOOD_LEG_KEPT].call, leg.device));
+    assert_true(stored_rows_lost(&stored, leg.call, leg.device));
+    assert_false(stored_rows_lost(&stored, leg.call, (struct device_id){GOOD_GATEWAY}));
+    assert_false(stored_rows_lost(&stored, good_legs[GOOD_LEG_KEPT].call, leg.device));
     release();
 }
 
-TEST(test_stored__a_row_dated_outside_the_run_is_not_missing)
+TEST(test_stored_rows__a_row_dated_outside_the_run_is_not_missing)
 {
     good_run_make();
     good.rows_all_n = good.rows_n--;
@@ -48,7 +48,7 @@ TEST(test_stored__a_row_dated_outside_the_run_is_not_missing)
     release();
 }
 
-TEST(test_stored__no_row_is_missing_if_the_database_was_not_read)
+TEST(test_stored_rows__no_row_is_missing_if_the_database_was_not_read)
 {
     good_run_make();
     good.rows_n = 0;
@@ -58,7 +58,7 @@ TEST(test_stored__no_row_is_missing_if_the_database_was_not_read)
     release();
 }
 
-TEST(test_stored__a_recovery_key_used_twice_is_counted)
+TEST(test_stored_rows__a_recovery_key_used_twice_is_counted)
 {
     good_run_make();
     struct event *again = good_run_event(EVENT_TCD_STORED, GOOD_ICMA, GOOD_END);
@@ -102,7 +102,7 @@ static void store_around_start(const char *text, int64_t ordered)
     compare();
 }
 
-TEST(test_stored__only_a_logger_that_lost_its_disk_stores_a_row_again_and_none_may_vanish)
+TEST(test_stored_rows__only_a_logger_that_lost_its_disk_stores_a_row_again_and_none_may_vanish)
 {
     store_around_start(WIPED_START_TEXT, 0);
     assert_int_equal(stored.twice + stored.gone_n, 0);
@@ -117,7 +117,7 @@ TEST(test_stored__only_a_logger_that_lost_its_disk_stores_a_row_again_and_none_m
     release();
 }
 
-TEST(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing)
+TEST(test_stored_rows__a_row_replaced_by_a_lower_recovery_key_is_not_missing)
 {
     replace_row(5);
     assert_int_equal(stored.gone_n, 0);
@@ -128,7 +128,7 @@ TEST(test_stored__a_row_replaced_by_a_lower_recovery_key_is_not_missing)
     release();
 }
 
-TEST(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to)
+TEST(test_stored_rows__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_to)
 {
     const struct call_id consultation = {0x102};
     for (unsigned moved = 0; moved <= 1; moved++) {
@@ -145,7 +145,7 @@ TEST(test_stored__a_row_may_be_replaced_by_that_of_the_call_which_its_leg_moved_
     }
 }
 
-TEST(test_stored__a_row_of_another_pair_replaces_none)
+TEST(test_stored_rows__a_row_of_another_pair_replaces_none)
 {
     good_icm_begin("controller-fails");
     struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);

@@ -1,6 +1,6 @@
 #include "cluster/judge/check/ledger/duplicates.h"
-#include "cluster/judge/check/ledger/missed.h"
-#include "cluster/judge/check/ledger/tracked.h"
+#include "cluster/judge/check/ledger/missed_legs.h"
+#include "cluster/judge/check/ledger/tracked_legs.h"
 #include "cluster/judge/check/ledger/truncated.h"
 
 #include "tests/unit/check/ledger_fixture.h"
@@ -20,12 +20,12 @@ static void tracks(struct proc_id side, uint64_t call, int64_t at_ms)
 static bool missed(uint32_t leg)
 {
     good_run_finish();
-    const bool result = missed_by_pair(&good, &good_legs[leg], 5000);
+    const bool result = missed_legs_by_pair(&good, &good_legs[leg], 5000);
     history_free(&good);
     return result;
 }
 
-TEST(test_tracked__a_leg_is_unseen_only_if_no_surviving_side_tracked_it)
+TEST(test_tracked_legs__a_leg_is_unseen_only_if_no_surviving_side_tracked_it)
 {
     switched();
     tracks(GOOD_PGB, 0x700, -1);
@@ -37,19 +37,19 @@ TEST(test_tracked__a_leg_is_unseen_only_if_no_surviving_side_tracked_it)
     assert_int_equal(found_at(leg_at(-2, 600)), LEDGER_LOST);
 }
 
-TEST(test_tracked__a_standby_owes_the_records_of_its_dead_peer_unless_it_slept)
+TEST(test_tracked_legs__a_standby_owes_the_records_of_its_dead_peer_unless_it_slept)
 {
     for (int sleeps = 0; sleeps < 2; sleeps++) {
-        struct tracked tracked;
+        struct tracked_legs tracked;
         switched();
         tracks(GOOD_PGB, 0x700, -3000);
         good_run_fault(EVENT_FAULT, GOOD_PGA, sleeps ? "hang" : "disk_slow", T + 100 * GOOD_MS);
         good_run_fault(EVENT_HEAL, GOOD_PGA, sleeps ? "hang" : "disk_slow", T + 700 * GOOD_MS);
         good_run_finish();
 
-        tracked_find(&good, &tracked);
+        tracked_legs_find(&good, &tracked);
         assert_int_equal(tracked.unwritten_n, sleeps ? 0 : 1);
-        tracked_free(&tracked);
+        tracked_legs_free(&tracked);
         history_free(&good);
     }
 }
@@ -59,10 +59,10 @@ static void private_cut(enum event_kind kind, int64_t at_ms)
     good_run_fault(kind, GOOD_PGA, "partition private", T + at_ms * GOOD_MS);
 }
 
-TEST(test_tracked__a_cut_excuses_the_standby_only_if_it_outlasted_the_copy)
+TEST(test_tracked_legs__a_cut_excuses_the_standby_only_if_it_outlasted_the_copy)
 {
     for (int outlasts = 0; outlasts < 2; outlasts++) {
-        struct tracked tracked;
+        struct tracked_legs tracked;
         switched();
         private_cut(EVENT_FAULT, -2500);
         private_cut(EVENT_HEAL, outlasts ? -1050 : -1200);
@@ -70,14 +70,14 @@ TEST(test_tracked__a_cut_excuses_the_standby_only_if_it_outlasted_the_copy)
         tracks(GOOD_PGB, 0x700, -1000);
         good_run_finish();
 
-        tracked_find(&good, &tracked);
+        tracked_legs_find(&good, &tracked);
         assert_int_equal(tracked.unwritten_n, outlasts ? 0 : 1);
-        tracked_free(&tracked);
+        tracked_legs_free(&tracked);
         history_free(&good);
     }
 }
 
-TEST(test_tracked__a_side_that_takes_over_must_track_a_leg_that_is_up)
+TEST(test_tracked_legs__a_side_that_takes_over_must_track_a_leg_that_is_up)
 {
     switched();
     tracks(GOOD_PGA, 0x701, 9000);
@@ -88,7 +88,7 @@ TEST(test_tracked__a_side_that_takes_over_must_track_a_leg_that_is_up)
     assert_false(missed(leg_at(200, 3000)));
 }
 
-TEST(test_tracked__only_a_fault_on_the_way_of_a_leg_excuses_the_side)
+TEST(test_tracked_legs__only_a_fault_on_the_way_of_a_leg_excuses_the_side)
 {
     switched();
     tracks(GOOD_PGA, 0x701, 9000);
@@ -108,7 +108,7 @@ static void controller_link(enum event_kind kind, int64_t at_ms)
     strcpy(e->text, "controller");
 }
 
-TEST(test_tracked__a_side_that_woke_is_excused_only_until_it_reaches_the_controller)
+TEST(test_tracked_legs__a_side_that_woke_is_excused_only_until_it_reaches_the_controller)
 {
     for (int late = 0; late < 2; late++) {
         switched();
@@ -124,7 +124,7 @@ TEST(test_tracked__a_side_that_woke_is_excused_only_until_it_reaches_the_control
     }
 }
 
-TEST(test_tracked__a_side_of_release_1_0_is_not_blamed_for_its_missing_events)
+TEST(test_tracked_legs__a_side_of_release_1_0_is_not_blamed_for_its_missing_events)
 {
     switched();
     assert_false(missed(leg_at(200, 3000)));
@@ -177,7 +177,7 @@ static bool has_cause(void)
     return result;
 }
 
-TEST(test_tracked__a_truncated_record_needs_a_loss_between_its_call_and_itself)
+TEST(test_tracked_legs__a_truncated_record_needs_a_loss_between_its_call_and_itself)
 {
     for (int64_t lost_ms = -1; lost_ms <= 3001; lost_ms += 1501) {
         cut_by(GOOD_PGB);
@@ -187,7 +187,7 @@ TEST(test_tracked__a_truncated_record_needs_a_loss_between_its_call_and_itself)
 }
 
 /* A caller who waits in a queue may reach the agent in the next part of a run. */
-TEST(test_tracked__a_truncated_record_needs_a_cause_unless_its_call_began_before_a_trim)
+TEST(test_tracked_legs__a_truncated_record_needs_a_cause_unless_its_call_began_before_a_trim)
 {
     for (int64_t trim_ms = -500; trim_ms <= 500; trim_ms += 1000) {
         cut_by(GOOD_PGB);
@@ -197,7 +197,7 @@ TEST(test_tracked__a_truncated_record_needs_a_cause_unless_its_call_began_before
     }
 }
 
-TEST(test_tracked__only_a_node_of_the_call_explains_a_truncated_record)
+TEST(test_tracked_legs__only_a_node_of_the_call_explains_a_truncated_record)
 {
     for (int own = 0; own < 2; own++) {
         cut_by(GOOD_PGB);
@@ -206,7 +206,7 @@ TEST(test_tracked__only_a_node_of_the_call_explains_a_truncated_record)
     }
 }
 
-TEST(test_tracked__a_lost_fleet_explains_a_truncated_record_only_at_a_node_of_the_call)
+TEST(test_tracked_legs__a_lost_fleet_explains_a_truncated_record_only_at_a_node_of_the_call)
 {
     for (int own = 0; own < 2; own++) {
         cut_by(GOOD_PGB);
@@ -218,7 +218,7 @@ TEST(test_tracked__a_lost_fleet_explains_a_truncated_record_only_at_a_node_of_th
     }
 }
 
-TEST(test_tracked__a_hang_of_a_side_backdates_only_the_records_of_its_waking)
+TEST(test_tracked_legs__a_hang_of_a_side_backdates_only_the_records_of_its_waking)
 {
     for (int later = 0; later < 2; later++) {
         good_run_make();
@@ -227,12 +227,12 @@ TEST(test_tracked__a_hang_of_a_side_backdates_only_the_records_of_its_waking)
         good_run_finish();
 
         const struct history_row row = {.at_us = T + (later ? 80000 : 60001) * GOOD_MS};
-        assert_int_equal(tracked_earliest_us(&good, &row) < T, !later);
+        assert_int_equal(tracked_legs_earliest_us(&good, &row) < T, !later);
         history_free(&good);
     }
 }
 
-TEST(test_tracked__a_side_may_cut_a_leg_as_it_gives_up_but_not_earlier)
+TEST(test_tracked_legs__a_side_may_cut_a_leg_as_it_gives_up_but_not_earlier)
 {
     for (int goes_on = 0; goes_on < 2; goes_on++) {
         cut_by(GOOD_PGB);
@@ -244,7 +244,7 @@ TEST(test_tracked__a_side_may_cut_a_leg_as_it_gives_up_but_not_earlier)
     }
 }
 
-TEST(test_tracked__a_standby_may_cut_a_leg_only_after_it_lost_its_peer)
+TEST(test_tracked_legs__a_standby_may_cut_a_leg_only_after_it_lost_its_peer)
 {
     for (int lost = 0; lost < 2; lost++) {
         cut_by(GOOD_PGA);
@@ -255,7 +255,7 @@ TEST(test_tracked__a_standby_may_cut_a_leg_only_after_it_lost_its_peer)
     }
 }
 
-TEST(test_tracked__a_second_claim_to_the_device_explains_a_truncated_record)
+TEST(test_tracked_legs__a_second_claim_to_the_device_explains_a_truncated_record)
 {
     for (int rival = 0; rival < 2; rival++) {
         cut_by(GOOD_PGB);
@@ -267,7 +267,7 @@ TEST(test_tracked__a_second_claim_to_the_device_explains_a_truncated_record)
     }
 }
 
-TEST(test_tracked__a_call_that_its_caller_never_heard_of_may_be_cut)
+TEST(test_tracked_legs__a_call_that_its_caller_never_heard_of_may_be_cut)
 {
     for (int heard = 0; heard < 2; heard++) {
         good_run_make();
@@ -281,7 +281,7 @@ TEST(test_tracked__a_call_that_its_caller_never_heard_of_may_be_cut)
     }
 }
 
-TEST(test_tracked__no_loss_cuts_a_leg_in_wrapup)
+TEST(test_tracked_legs__no_loss_cuts_a_leg_in_wrapup)
 {
     cut_by(GOOD_PGB);
     logs(GOOD_PGB, EVENT_AGENT_STATE, 1000)->value2 = AGENT_STATE_WORK_READY;
@@ -289,7 +289,7 @@ TEST(test_tracked__no_loss_cuts_a_leg_in_wrapup)
     assert_false(has_cause());
 }
 
-TEST(test_tracked__near_a_fault_the_events_overrule_the_prediction)
+TEST(test_tracked_legs__near_a_fault_the_events_overrule_the_prediction)
 {
     const struct {
         bool fault, logs_legs, cause;
@@ -319,10 +319,10 @@ TEST(test_tracked__near_a_fault_the_events_overrule_the_prediction)
 }
 
 /* As when a SIP phone calls, and its node dies with the route point. */
-TEST(test_tracked__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
+TEST(test_tracked_legs__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
 {
     for (int lost = 0; lost < 2; lost++) {
-        struct tracked tracked;
+        struct tracked_legs tracked;
         good_run_make();
         const struct device_id point = topology_route_point(&good_topology, 0);
         struct event *e = good_run_event(EVENT_LEG_TRACKED, GOOD_PGB, T);
@@ -332,14 +332,14 @@ TEST(test_tracked__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
         good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, lost ? T + 1 : T - 1)->device = point;
         good_run_finish();
 
-        tracked_find(&good, &tracked);
+        tracked_legs_find(&good, &tracked);
         assert_int_equal(tracked.unwritten_n, lost);
-        tracked_free(&tracked);
+        tracked_legs_free(&tracked);
         history_free(&good);
     }
 }
 
-TEST(test_tracked__equal_records_are_duplicates_unless_the_call_rang_as_often)
+TEST(test_tracked_legs__equal_records_are_duplicates_unless_the_call_rang_as_often)
 {
     for (int returns = 0; returns <= 2; returns++) {
         good_run_make();

@@ -1,6 +1,6 @@
 #include "tests/unit/control/cut_run.h"
 
-#include "cluster/judge/recording/carried.h"
+#include "cluster/judge/recording/carried_events.h"
 #include "cluster/judge/recording/save.h"
 #include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/memory.h"
@@ -84,7 +84,7 @@ static bool trim_at(const struct history *h, struct trimmed *t, int64_t cut_us, 
     bool sure = false;
 
     t->carried = add_logged(h, t->cut_us, cut_us, t->carried, &t->carried_n);
-    t->carried_n = carried_choose(t->carried, t->carried_n);
+    t->carried_n = carried_events_choose(t->carried, t->carried_n);
     t->trims++;
     t->cut_us = cut_us;
     t->cut_wall_us = cut_us + WALL_US;

@@ -1,6 +1,6 @@
 #include "tests/unit/control/damage.h"
 
-#include "cluster/judge/recording/outside.h"
+#include "cluster/judge/recording/external_faults.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -173,11 +173,11 @@ static void infer_faults(struct damaged *d)
 {
     struct event *more = NULL;
     size_t n = 0;
-    struct outside *scan = outside_new(d->sound->topology, 0);
+    struct external_faults *scan = external_faults_new(d->sound->topology, 0);
     for (size_t i = 0; i < d->events_n; i++) {
-        outside_take(scan, &d->events[i]);
+        external_faults_take(scan, &d->events[i]);
     }
-    outside_finish(&scan, 0, &more, &n);
+    external_faults_finish(&scan, 0, &more, &n);
 
     for (size_t i = 0; i < n; i++) {
         *damaged_add(d, more[i].kind, more[i].proc, more[i].at.us) = more[i];

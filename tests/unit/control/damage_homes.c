@@ -2,7 +2,7 @@
 #include "tests/unit/control/damage.h"
 
 #include "cluster/judge/check/history/connectivity.h"
-#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "node/base/minmax.h"
@@ -190,12 +190,12 @@ static bool is_out_during_fault(struct damaged *d, const struct event *moment)
     const struct history *h = d->sound;
     const int64_t bound = h->topology->timers.live_bound.us;
     int64_t since = h->begin_us;
-    while (prospect_next_change(h, since) <= moment->at.us) {
-        since = prospect_next_change(h, since);
+    while (expected_service_next_change(h, since) <= moment->at.us) {
+        since = expected_service_next_change(h, since);
     }
 
     const int64_t due = since + bound;
-    const int64_t next = prospect_next_change(h, since);
+    const int64_t next = expected_service_next_change(h, since);
     const bool lasts = due < next && history_outage(h, 0, due, due) < h->outages_n;
     const struct device_id phone = damaged_any_phone(d, moment->at.us);
     struct device_info info;
@@ -205,9 +205,9 @@ static bool is_out_during_fault(struct damaged *d, const struct event *moment)
         return false;
     }
 
-    struct prospect prospect;
-    prospect_init(&prospect, h, due);
-    if (prospect_of_device(&prospect, &info) != PROSPECT_CLEAR) {
+    struct expected_service prospect;
+    expected_service_init(&prospect, h, due);
+    if (expected_service_of_device(&prospect, &info) != EXPECTED_SERVICE_CLEAR) {
         return false;
     }
 

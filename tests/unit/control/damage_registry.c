@@ -1,8 +1,8 @@
 /* Damage to registrations, lookups, replicas and Raft. */
 #include "tests/unit/control/damage.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -58,7 +58,7 @@ static void add_change(struct damaged *d, struct device_id device, struct proc_i
 
 static bool never_committed(struct damaged *d, const struct event *ack)
 {
-    if (claims_under(d->sound, ack, ack->peer, true) != NULL) {
+    if (island_claims_under(d->sound, ack, ack->peer, true) != NULL) {
         return false;
     }
     drop_changes(d, ack->device, ack->epoch);
@@ -68,7 +68,7 @@ static bool never_committed(struct damaged *d, const struct event *ack)
 static bool acked_early(struct damaged *d, const struct event *ack)
 {
     const struct event *commit = first_change(d->sound, ack->device, ack->epoch);
-    if (commit == NULL || claims_under(d->sound, ack, ack->proc, true) != NULL) {
+    if (commit == NULL || island_claims_under(d->sound, ack, ack->proc, true) != NULL) {
         return false;
     }
     damaged_event(d, ack)->at.us = commit->at.us - MS;
@@ -325,8 +325,8 @@ static bool can_settle(const struct history *h, struct proc_id a, struct proc_id
 {
     const struct topology_timers *t = &h->topology->timers;
     const int64_t until = at + 3 * t->mesh_heartbeat.us * t->mesh_misses;
-    return until < h->end_us && !claims_apart(h, a, b, at, until) &&
-           !claims_apart(h, b, a, at, until) && !history_disturbed(h, a, at, until) &&
+    return until < h->end_us && !island_claims_apart(h, a, b, at, until) &&
+           !island_claims_apart(h, b, a, at, until) && !history_disturbed(h, a, at, until) &&
            !history_disturbed(h, b, at, until);
 }
 
@@ -352,9 +352,9 @@ static bool keeps_moved_device(struct damaged *d, const struct event *ended)
     const struct history *h = d->sound;
     const struct topology_timers *t = &h->topology->timers;
     const int64_t until = ended->at.us + 3 * t->mesh_heartbeat.us * t->mesh_misses;
-    const struct history_claim *other = claims_latest(h, ended->device, ended->at.us);
+    const struct history_claim *other = island_claims_latest(h, ended->device, ended->at.us);
     if (other == NULL || proc_id_eq(other->node, ended->proc) || other->until < until ||
-        claims_latest(h, ended->device, until) != other ||
+        island_claims_latest(h, ended->device, until) != other ||
         !can_settle(h, ended->proc, other->node, ended->at.us)) {
         return false;
     }
@@ -379,7 +379,7 @@ static bool reset_without_cause(struct damaged *d, const struct event *moment)
 {
     const struct history *h = d->sound;
     const struct device_id phone = damaged_any_phone(d, moment->at.us);
-    const struct history_claim *claim = claims_latest(h, phone, moment->at.us);
+    const struct history_claim *claim = island_claims_latest(h, phone, moment->at.us);
     if (claim == NULL) {
         return false;
     }

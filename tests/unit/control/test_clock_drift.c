@@ -1,4 +1,4 @@
-#include "cluster/lab/host/drift.h"
+#include "cluster/lab/host/clock_drift.h"
 
 #include "cluster/judge/check/invariant/judges.h"
 #include "node/base/minmax.h"
@@ -21,7 +21,7 @@
 struct machine {
     int64_t boot_us, now_us, there_us, ppm;
     struct rand_state rand;
-    struct drift drift;
+    struct clock_drift drift;
 };
 
 static void pass(struct machine *m, int64_t us)
@@ -33,9 +33,10 @@ static void pass(struct machine *m, int64_t us)
 static void measure(struct machine *m, int64_t error_us)
 {
     const int64_t shift_us = m->now_us - m->there_us + rand_between(&m->rand, -error_us, error_us);
-    const struct drift_point at = {m->boot_us, m->there_us, shift_us};
-    drift_add(&m->drift, (struct drift_measurement){at, error_us, m->now_us, m->boot_us + 1},
-              AHEAD);
+    const struct clock_drift_point at = {m->boot_us, m->there_us, shift_us};
+    clock_drift_add(&m->drift,
+                    (struct clock_drift_measurement){at, error_us, m->now_us, m->boot_us + 1},
+                    AHEAD);
 }
 
 static void run_until(struct machine *m, int64_t until_us)
@@ -48,7 +49,7 @@ static void run_until(struct machine *m, int64_t until_us)
 
 static int64_t converted(const struct machine *m, int64_t there_us)
 {
-    return there_us + drift_shift_us(&m->drift, m->boot_us, there_us, 0);
+    return there_us + clock_drift_shift_us(&m->drift, m->boot_us, there_us, 0);
 }
 
 /* The margin of a moment, which must cover the true error. */
@@ -60,7 +61,7 @@ static int64_t checked_margin(const struct machine *m, int64_t there_us, int64_t
     return margin_us;
 }
 
-TEST(test_drift__times_keep_their_order_and_their_value_and_lie_within_the_margin)
+TEST(test_clock_drift__times_keep_their_order_and_their_value_and_lie_within_the_margin)
 {
     struct machine m = {.rand = {1}, .there_us = DAY};
     measure(&m, 500);
@@ -77,7 +78,7 @@ TEST(test_drift__times_keep_their_order_and_their_value_and_lie_within_the_margi
         pass(&m, half_us);
 
         if (rand_below(&m.rand, 10) == 0) {
-            drift_hold(&m.drift, m.now_us, m.now_us, AHEAD);
+            clock_drift_hold(&m.drift, m.now_us, m.now_us, AHEAD);
         } else {
             measure(&m, rand_below(&m.rand, 10) == 0 ? SECOND : 500);
         }
@@ -90,7 +91,7 @@ TEST(test_drift__times_keep_their_order_and_their_value_and_lie_within_the_margi
     assert_int_equal(m.drift.jump.lost_us, 0);
 }
 
-TEST(test_drift__the_margin_is_small_again_after_each_reboot)
+TEST(test_clock_drift__the_margin_is_small_again_after_each_reboot)
 {
     struct machine m = {.rand = {2}, .ppm = -199};
     for (int boot = 0; boot < 100; boot++) {
@@ -104,7 +105,7 @@ TEST(test_drift__the_margin_is_small_again_after_each_reboot)
     assert_int_equal(m.drift.jump.lost_us, 0);
 }
 
-TEST(test_drift__a_clock_that_stopped_has_a_wide_margin_only_around_that_time)
+TEST(test_clock_drift__a_clock_that_stopped_has_a_wide_margin_only_around_that_time)
 {
     for (int ours = 0; ours < 2; ours++) {
         struct machine m = {.rand = {3}};
@@ -121,7 +122,7 @@ TEST(test_drift__a_clock_that_stopped_has_a_wide_margin_only_around_that_time)
     }
 }
 
-TEST(test_drift__a_pause_of_either_machine_is_a_jump_that_spans_every_wrong_time)
+TEST(test_clock_drift__a_pause_of_either_machine_is_a_jump_that_spans_every_wrong_time)
 {
     for (int ours = 0; ours < 2; ours++) {
         struct machine m = {.rand = {5}};
@@ -143,11 +144,11 @@ TEST(test_drift__a_pause_of_either_machine_is_a_jump_that_spans_every_wrong_time
     }
 }
 
-TEST(test_drift__a_clock_that_shows_less_than_before_went_back)
+TEST(test_clock_drift__a_clock_that_shows_less_than_before_went_back)
 {
     struct machine m = {.rand = {6}};
     run_until(&m, 1000 * SECOND);
-    drift_hold(&m.drift, m.now_us, m.now_us, AHEAD);
+    clock_drift_hold(&m.drift, m.now_us, m.now_us, AHEAD);
 
     m.there_us -= 60 * SECOND;
     run_until(&m, 2000 * SECOND);
@@ -155,23 +156,23 @@ TEST(test_drift__a_clock_that_shows_less_than_before_went_back)
     assert_true(m.drift.jump.went_back);
 }
 
-TEST(test_drift__a_full_table_comes_back_from_its_file)
+TEST(test_clock_drift__a_full_table_comes_back_from_its_file)
 {
     struct machine m = {.rand = {4}, .boot_us = 7, .ppm = 50};
-    struct drift read;
+    struct clock_drift read;
     char path[] = "/tmp/rehome-drift.XXXXXX";
     close(mkstemp(path));
     run_until(&m, DAY);
     m.there_us -= 60 * SECOND;
     measure(&m, 500);
 
-    drift_read(path, &read);
+    clock_drift_read(path, &read);
     assert_int_equal(read.n, 0);
-    assert_int_equal(drift_write(path, &m.drift), ERR_OK);
-    drift_read(path, &read);
+    assert_int_equal(clock_drift_write(path, &m.drift), ERR_OK);
+    clock_drift_read(path, &read);
     unlink(path);
 
-    assert_int_equal(read.n, DRIFT_POINTS_MAX);
+    assert_int_equal(read.n, CLOCK_DRIFT_POINTS_MAX);
     assert_memory_equal(read.points, m.drift.points, sizeof read.points);
     assert_memory_equal(&read.last, &m.drift.last, sizeof read.last);
     assert_memory_equal(&read.answered, &m.drift.answered, sizeof read.answered);
@@ -221,13 +222,13 @@ static void make_stale_read(void)
     e->epoch = 1;
 }
 
-TEST(test_drift__a_stale_read_is_caught_after_a_week)
+TEST(test_clock_drift__a_stale_read_is_caught_after_a_week)
 {
     make_stale_read();
     assert_int_equal(judged_after_a_week(check_reg_3, -199, true).verdict, VERDICT_FAIL);
 }
 
-TEST(test_drift__after_a_week_without_measurements_no_lookup_counts_as_judged)
+TEST(test_clock_drift__after_a_week_without_measurements_no_lookup_counts_as_judged)
 {
     make_stale_read();
     const struct check_result result = judged_after_a_week(check_reg_3, 0, false);
@@ -235,7 +236,7 @@ TEST(test_drift__after_a_week_without_measurements_no_lookup_counts_as_judged)
     assert_true(cases_mostly_excused(&result.cases));
 }
 
-TEST(test_drift__a_week_of_drift_raises_no_false_alarm)
+TEST(test_clock_drift__a_week_of_drift_raises_no_false_alarm)
 {
     good_run_make();
     assert_int_equal(judged_after_a_week(check_reg_1, 199, true).verdict, VERDICT_PASS);

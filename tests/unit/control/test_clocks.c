@@ -217,8 +217,8 @@ TEST(test_clocks__a_wall_clock_set_back_does_not_select_an_earlier_boot)
 TEST(test_clocks__later_measurements_correct_the_times_of_their_boot)
 {
     struct clocks c = two_boots();
-    c.drift =
-        (struct drift){.n = 2, .points = {{WALL, 8000000, 70000000}, {WALL, 10000000, 70000400}}};
+    c.drift = (struct clock_drift){
+        .n = 2, .points = {{WALL, 8000000, 70000000}, {WALL, 10000000, 70000400}}};
     const char *line = "{\"at\":\"2026-11-23T20:15:09.000000Z\",\"at_us\":9000000}";
 
     char *text = clocks_line(&c, "sub1", line, strlen(line), &(struct clocks_life){0});

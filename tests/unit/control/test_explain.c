@@ -1,11 +1,11 @@
 #include "cluster/command/explain.h"
 
-#include "cluster/chaos/scenario/promised.h"
+#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/judge/check/check.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/figures/site_state.h"
 #include "cluster/judge/figures/timings.h"
-#include "cluster/study/impact/figures.h"
+#include "cluster/study/impact/loss_cost.h"
 #include "cluster/terminal/columns.h"
 #include "cluster/terminal/outcome.h"
 
@@ -141,9 +141,9 @@ TEST(test_explain__every_check_is_known)
     assert_true(explained("CLI-1", "invariant", "Every CTI client is told what happened"));
 
     const char *scenario = NULL;
-    const struct promise *p = promised_nth(0, &scenario);
+    const struct promise *p = bundled_promises_nth(0, &scenario);
     assert_non_null(p);
-    for (size_t i = 0; (p = promised_nth(i, &scenario)) != NULL; i++) {
+    for (size_t i = 0; (p = bundled_promises_nth(i, &scenario)) != NULL; i++) {
         assert_true(explained(p->id, scenario, p->text));
     }
 
@@ -205,7 +205,7 @@ TEST(test_explain__every_figure_and_every_word_of_the_time_bar_is_known)
 #define WORD(name, word) #word,
 #define KEY(field, key)  key,
     static const char *const words[] = {"left out", "stood_still_ms",
-                                        SITE_STATUS_MAP(WORD) FIGURES_MAP(WORD) TIMINGS_MAP(KEY)};
+                                        SITE_STATUS_MAP(WORD) LOSS_COST_MAP(WORD) TIMINGS_MAP(KEY)};
 #undef WORD
 #undef KEY
 

@@ -1,5 +1,5 @@
-#include "cluster/site/assumed.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/site/assumption_notes.h"
+#include "cluster/terminal/memory_text.h"
 #include "tests/unit/support/export_text.h"
 #include "tests/unit/unit.h"
 
@@ -54,7 +54,7 @@ static void expect_refusal(const char *text, const char *why)
 
 static bool is_assumed(const char *part)
 {
-    json_t *sentences = assumed_parse(x.topology);
+    json_t *sentences = assumption_notes_parse(x.topology);
     char *all = json_dumps(sentences, 0);
     const bool found = strstr(all, part) != NULL;
 
@@ -283,7 +283,7 @@ static bool import_rows(const char *head, const char *before, const char *after,
     for (uint32_t i = 0; i < n; i++) {
         fprintf(f, "x%u,%s%u%s\n", i, before, i, after);
     }
-    memory_end(f);
+    memory_text_end(f);
 
     const bool imported = export_text_import(&x, text, length);
     free(text);

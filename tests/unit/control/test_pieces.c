@@ -184,19 +184,19 @@ static int64_t draw_size(struct trial *t, const struct history *h, int64_t at_us
 }
 
 /* One trim cuts near `at_us`, or hands over to the next part there. */
-static struct numbers draw_trims(struct trial *t, const struct history *h, int64_t at_us)
+static struct sorted_keys draw_trims(struct trial *t, const struct history *h, int64_t at_us)
 {
     const int64_t margin_us = trimmed_findings_margin_us(h->topology);
     const int64_t near_us = draw_near(t, h, at_us) - rand_between(&t->rand, 0, 1) * margin_us;
-    struct numbers cuts = {0};
+    struct sorted_keys cuts = {0};
 
     if (near_us > h->begin_us && near_us < cut_run_last_us(h)) {
-        numbers_add(&cuts, near_us);
+        sorted_keys_add(&cuts, near_us);
     }
     while (cuts.n < TRIMS_MAX && h->begin_us < cut_run_last_us(h)) {
-        numbers_add(&cuts, rand_between(&t->rand, h->begin_us + 1, cut_run_last_us(h)));
+        sorted_keys_add(&cuts, rand_between(&t->rand, h->begin_us + 1, cut_run_last_us(h)));
     }
-    numbers_sort(&cuts);
+    sorted_keys_sort(&cuts);
     return cuts;
 }
 
@@ -218,7 +218,7 @@ static void compare_run(struct trial *t, const struct history *h, int64_t at_us)
     }
     judged_free(&parts);
 
-    const struct numbers cuts = draw_trims(t, h, at_us);
+    const struct sorted_keys cuts = draw_trims(t, h, at_us);
     (void)cut_run_trimmed(h, cuts.at, cuts.n, &parts);
     compare_verdicts(t, "trimmed");
     if (t->damage == NULL) {

@@ -3,7 +3,7 @@
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
-#include "cluster/terminal/memory.h"
+#include "cluster/terminal/memory_text.h"
 
 #include "tests/unit/unit.h"
 
@@ -42,7 +42,7 @@ static struct scenario *printed_and_read(const struct scenario *s)
     size_t length = 0;
     FILE *f = memory_text(&text, &length);
     scenario_file_print(f, s);
-    memory_end(f);
+    memory_text_end(f);
 
     struct scenario *read = NULL;
     assert_int_equal(scenario_file_parse("printed.yaml", text, stderr, &read), ERR_OK);

@@ -51,9 +51,9 @@ static struct played *play_scenario(struct scenario *s, uint64_t seed)
     assert_int_equal(recording_open(p->folder, &p->topology, NULL, &p->whole), ERR_OK);
 
     const struct history *h = &p->whole.run.history;
-    struct numbers cuts = {0};
+    struct sorted_keys cuts = {0};
     for (int64_t at_us = h->begin_us + EVERY_US; at_us < cut_run_last_us(h); at_us += EVERY_US) {
-        numbers_add(&cuts, at_us);
+        sorted_keys_add(&cuts, at_us);
     }
     assert_true(cuts.n > 2);
 

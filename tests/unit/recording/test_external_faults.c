@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/outside.h"
+#include "cluster/judge/recording/external_faults.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -56,11 +56,11 @@ static int tear_down(void **state)
 
 static void look(void)
 {
-    struct outside *scan = outside_new(&good_topology, 0);
+    struct external_faults *scan = external_faults_new(&good_topology, 0);
     for (size_t i = 0; i < n; i++) {
-        outside_take(scan, &events[i]);
+        external_faults_take(scan, &events[i]);
     }
-    outside_finish(&scan, away, &found, &found_n);
+    external_faults_finish(&scan, away, &found, &found_n);
 }
 
 static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us)
@@ -73,7 +73,8 @@ static void is(size_t nth, enum event_kind kind, const char *what, int64_t at_us
     assert_int_equal(found[nth].at.us, at_us);
 }
 
-TEST_WITH(test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss, set_up, tear_down)
+TEST_WITH(test_external_faults__an_unordered_restart_is_a_crash_dated_at_the_link_loss, set_up,
+          tear_down)
 {
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_PROCESS_START, GOOD_PGA, 30)->incarnation.v = 2;
@@ -83,7 +84,8 @@ TEST_WITH(test_outside__an_unordered_restart_is_a_crash_dated_at_the_link_loss, 
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-TEST_WITH(test_outside__a_process_that_loses_its_links_for_good_has_crashed, set_up, tear_down)
+TEST_WITH(test_external_faults__a_process_that_loses_its_links_for_good_has_crashed, set_up,
+          tear_down)
 {
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     add(EVENT_MONITORS, GOOD_ICMA, 40);
@@ -92,12 +94,13 @@ TEST_WITH(test_outside__a_process_that_loses_its_links_for_good_has_crashed, set
     is(0, EVENT_FAULT, "crash", 20 * S - 1);
 }
 
-TEST_WITH(test_outside__a_rebooted_or_unreachable_machine_counts_as_a_power_cut, set_up, tear_down)
+TEST_WITH(test_external_faults__a_rebooted_or_unreachable_machine_counts_as_a_power_cut, set_up,
+          tear_down)
 {
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
     struct event *again = add(EVENT_PROCESS_START, GOOD_PGA, 30);
     again->incarnation.v = 2;
-    strcpy(again->text, OUTSIDE_BOOT);
+    strcpy(again->text, EXTERNAL_FAULTS_BOOT);
     add(EVENT_LINK_UP, GOOD_ICMA, 31)->peer = GOOD_PGA;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 40)->peer = GOOD_PGA;
     add(EVENT_MONITORS, GOOD_ICMA, 50);
@@ -125,22 +128,23 @@ static void back(const char *how, int64_t at_s)
 
 /* A machine that loses power closes no connections, so its peers time out one by one, much
  * later. */
-TEST_WITH(test_outside__a_power_cut_is_dated_at_the_last_message_to_any_peer, set_up, tear_down)
+TEST_WITH(test_external_faults__a_power_cut_is_dated_at_the_last_message_to_any_peer, set_up,
+          tear_down)
 {
     lost(GOOD_ICMA, REASON_TIMEOUT, 30, 18);
     lost(GOOD_SUB1, REASON_TIMEOUT, 40, 27);
     lost(GOOD_PGB, REASON_TIMEOUT, 41, 30);
-    back(OUTSIDE_BOOT, 60);
+    back(EXTERNAL_FAULTS_BOOT, 60);
     lost(GOOD_ICMA, REASON_STALE_LINK, 70, 2); /* concerns the restarted pga */
     look();
     assert_int_equal(found_n, 1);
     is(0, EVENT_FAULT, "power", 13 * S);
 }
 
-TEST_WITH(test_outside__a_restart_before_any_timeout_is_dated_at_the_last_message, set_up,
+TEST_WITH(test_external_faults__a_restart_before_any_timeout_is_dated_at_the_last_message, set_up,
           tear_down)
 {
-    static const char *const ends[][2] = {{OUTSIDE_BOOT, "power"}, {"", "crash"}};
+    static const char *const ends[][2] = {{EXTERNAL_FAULTS_BOOT, "power"}, {"", "crash"}};
     for (size_t i = 0; i < 2; i++) {
         free(found);
         n = 4;
@@ -155,7 +159,7 @@ TEST_WITH(test_outside__a_restart_before_any_timeout_is_dated_at_the_last_messag
     }
 }
 
-TEST_WITH(test_outside__an_injected_fault_is_not_inferred_a_second_time, set_up, tear_down)
+TEST_WITH(test_external_faults__an_injected_fault_is_not_inferred_a_second_time, set_up, tear_down)
 {
     ordered(EVENT_FAULT, GOOD_PGA, "stop", 12); /* pga stops 7 s later */
     add(EVENT_PROCESS_STOP, GOOD_PGA, 19);
@@ -168,7 +172,7 @@ TEST_WITH(test_outside__an_injected_fault_is_not_inferred_a_second_time, set_up,
     assert_int_equal(found_n, 0);
 }
 
-TEST_WITH(test_outside__an_injected_crash_explains_only_one_restart, set_up, tear_down)
+TEST_WITH(test_external_faults__an_injected_crash_explains_only_one_restart, set_up, tear_down)
 {
     ordered(EVENT_FAULT, GOOD_PGA, "crash", 12);
     add(EVENT_PROCESS_START, GOOD_PGA, 15)->incarnation.v = 2;
@@ -178,7 +182,8 @@ TEST_WITH(test_outside__an_injected_crash_explains_only_one_restart, set_up, tea
     is(0, EVENT_FAULT, "crash", 15 * S);
 }
 
-TEST_WITH(test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang, set_up, tear_down)
+TEST_WITH(test_external_faults__an_event_loop_that_is_seconds_late_counts_as_a_hang, set_up,
+          tear_down)
 {
     add(EVENT_LOOP_LATE, GOOD_PGA, 20)->value = 4 * S;
     add(EVENT_LOOP_LATE, GOOD_PGA, 30)->value = S / 10; /* a busy machine */
@@ -188,7 +193,7 @@ TEST_WITH(test_outside__an_event_loop_that_is_seconds_late_counts_as_a_hang, set
     is(1, EVENT_HEAL, "hang", 20 * S);
 }
 
-TEST_WITH(test_outside__an_idle_or_partitioned_process_has_not_crashed, set_up, tear_down)
+TEST_WITH(test_external_faults__an_idle_or_partitioned_process_has_not_crashed, set_up, tear_down)
 {
     add(EVENT_LINK_UP, GOOD_SUB1, 11)->peer = GOOD_PGA;
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -205,9 +210,9 @@ TEST_WITH(test_outside__an_idle_or_partitioned_process_has_not_crashed, set_up, 
 
 static int64_t power_cut_us(void)
 {
-    struct outside_cuts cuts = {0};
+    struct external_faults_cuts cuts = {0};
     for (size_t i = 0; i < n; i++) {
-        outside_cuts_take(&cuts, &events[i]);
+        external_faults_cuts_take(&cuts, &events[i]);
     }
     assert_int_equal(cuts.n, 1);
 
@@ -216,7 +221,7 @@ static int64_t power_cut_us(void)
     return at_us;
 }
 
-TEST_WITH(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_message, set_up,
+TEST_WITH(test_external_faults__an_injected_power_cut_is_moved_to_the_last_event_or_message, set_up,
           tear_down)
 {
     ordered(EVENT_FAULT, GOOD_PGA, "power", 11);
@@ -234,7 +239,8 @@ TEST_WITH(test_outside__an_injected_power_cut_is_moved_to_the_last_event_or_mess
 }
 
 /* STALE_LINK is an orderly close: the peer is alive. */
-TEST_WITH(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed, set_up, tear_down)
+TEST_WITH(test_external_faults__a_process_that_closes_a_link_in_order_has_not_crashed, set_up,
+          tear_down)
 {
     struct event *e = add(EVENT_LINK_DOWN, GOOD_ICMA, 20);
     e->peer = GOOD_PGA;
@@ -244,7 +250,8 @@ TEST_WITH(test_outside__a_process_that_closes_a_link_in_order_has_not_crashed, s
     assert_int_equal(found_n, 0);
 }
 
-TEST_WITH(test_outside__a_stop_is_no_crash_although_the_services_end_after_it, set_up, tear_down)
+TEST_WITH(test_external_faults__a_stop_is_no_crash_although_the_services_end_after_it, set_up,
+          tear_down)
 {
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
     add(EVENT_SERVICE_STOP, GOOD_PGA, 20);
@@ -255,7 +262,7 @@ TEST_WITH(test_outside__a_stop_is_no_crash_although_the_services_end_after_it, s
     is(0, EVENT_FAULT, "stop", 20 * S);
 }
 
-TEST_WITH(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault, set_up, tear_down)
+TEST_WITH(test_external_faults__an_orderly_shutdown_of_the_cluster_is_no_fault, set_up, tear_down)
 {
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
     add(EVENT_LINK_DOWN, GOOD_ICMA, 20)->peer = GOOD_PGA;
@@ -264,7 +271,7 @@ TEST_WITH(test_outside__an_orderly_shutdown_of_the_cluster_is_no_fault, set_up, 
     assert_int_equal(found_n, 0);
 }
 
-TEST_WITH(test_outside__a_stop_is_a_fault_if_its_machine_was_shut_down, set_up, tear_down)
+TEST_WITH(test_external_faults__a_stop_is_a_fault_if_its_machine_was_shut_down, set_up, tear_down)
 {
     add(EVENT_PROCESS_STOP, GOOD_PGA, 20);
     add(EVENT_PROCESS_STOP, GOOD_ICMA, 40);
@@ -275,7 +282,8 @@ TEST_WITH(test_outside__a_stop_is_a_fault_if_its_machine_was_shut_down, set_up, 
     is(0, EVENT_FAULT, "stop", 20 * S);
 }
 
-TEST_WITH(test_outside__machines_that_lose_power_together_need_no_witness, set_up, tear_down)
+TEST_WITH(test_external_faults__machines_that_lose_power_together_need_no_witness, set_up,
+          tear_down)
 {
     away = UINT64_C(1) << GOOD_PGA.v;
     look();

@@ -1,4 +1,4 @@
-#include "cluster/judge/recording/lives.h"
+#include "cluster/judge/recording/life_clocks.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -8,7 +8,7 @@
 #define S    INT64_C(1000000)
 #define WALL GOOD_WALL
 
-static struct lives lives;
+static struct life_clocks lives;
 static struct event events[8];
 static size_t n;
 
@@ -27,8 +27,8 @@ static void add(struct proc_id proc, uint64_t incarnation, int64_t clock, int64_
 
 static void align_clocks(int64_t clock, int64_t offset_us)
 {
-    const struct lives_clock limit = {clock, offset_us};
-    lives_find(&lives, &good_topology, limit, events, n);
+    const struct life_clocks_clock limit = {clock, offset_us};
+    life_clocks_find(&lives, &good_topology, limit, events, n);
 }
 
 static int set_up(void **state)
@@ -42,11 +42,11 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
-    lives_free(&lives);
+    life_clocks_free(&lives);
     return 0;
 }
 
-TEST_WITH(test_lives__events_of_an_earlier_boot_predate_the_run, set_up, tear_down)
+TEST_WITH(test_life_clocks__events_of_an_earlier_boot_predate_the_run, set_up, tear_down)
 {
     add(GOOD_FLEET, 1, 11, 500000, 0);
     add(GOOD_FLEET, 2, 22, 60, 120); /* the machine booted a minute before */
@@ -55,16 +55,16 @@ TEST_WITH(test_lives__events_of_an_earlier_boot_predate_the_run, set_up, tear_do
 
     align_clocks(22, WALL + 60 * S);
 
-    assert_int_equal(events[0].at.us, LIVES_BEFORE);
+    assert_int_equal(events[0].at.us, LIFE_CLOCKS_BEFORE);
     assert_int_equal(events[1].at.us, 60 * S);
-    assert_int_equal(events[2].at.us, LIVES_BEFORE);
+    assert_int_equal(events[2].at.us, LIFE_CLOCKS_BEFORE);
     assert_int_equal(events[3].at.us, 70 * S);
-    assert_true(lives_of(&lives, GOOD_FLEET, (struct incarnation){1})->before);
-    assert_false(lives_of(&lives, GOOD_FLEET, (struct incarnation){2})->before);
-    assert_null(lives_of(&lives, GOOD_FLEET, (struct incarnation){3}));
+    assert_true(life_clocks_of(&lives, GOOD_FLEET, (struct incarnation){1})->before);
+    assert_false(life_clocks_of(&lives, GOOD_FLEET, (struct incarnation){2})->before);
+    assert_null(life_clocks_of(&lives, GOOD_FLEET, (struct incarnation){3}));
 }
 
-TEST_WITH(test_lives__a_wall_clock_step_does_not_shift_event_times, set_up, tear_down)
+TEST_WITH(test_life_clocks__a_wall_clock_step_does_not_shift_event_times, set_up, tear_down)
 {
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PGA, 1, 22, 60, 60);
@@ -79,7 +79,7 @@ TEST_WITH(test_lives__a_wall_clock_step_does_not_shift_event_times, set_up, tear
     }
 }
 
-TEST_WITH(test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock, set_up, tear_down)
+TEST_WITH(test_life_clocks__an_unmeasured_machine_is_aligned_by_its_wall_clock, set_up, tear_down)
 {
     add(GOOD_FLEET, 1, 22, 60, 60);
     add(GOOD_PUB, 1, 33, 7000, 61);
@@ -87,12 +87,13 @@ TEST_WITH(test_lives__an_unmeasured_machine_is_aligned_by_its_wall_clock, set_up
     align_clocks(22, WALL);
 
     assert_int_equal(events[1].at.us, 61 * S);
-    const struct life *pub = lives_of(&lives, GOOD_PUB, (struct incarnation){1});
-    assert_int_equal(lives_moment(&lives, pub, 0, 7010 * S), 71 * S);
-    assert_int_equal(lives_moment(&lives, NULL, WALL - 40 * S, 100 * S), 60 * S);
+    const struct life *pub = life_clocks_of(&lives, GOOD_PUB, (struct incarnation){1});
+    assert_int_equal(life_clocks_moment(&lives, pub, 0, 7010 * S), 71 * S);
+    assert_int_equal(life_clocks_moment(&lives, NULL, WALL - 40 * S, 100 * S), 60 * S);
 }
 
-TEST_WITH(test_lives__events_without_clock_numbers_are_aligned_by_wall_clock, set_up, tear_down)
+TEST_WITH(test_life_clocks__events_without_clock_numbers_are_aligned_by_wall_clock, set_up,
+          tear_down)
 {
     add(GOOD_FLEET, 1, 0, 60, 60);
     add(GOOD_PUB, 1, 0, 7000, 61);

@@ -8,7 +8,7 @@
 /* The clock of pgb steps at 100 s, and at 102 s it writes a row that it dated at `dated_us`. */
 static int64_t moment_of(int64_t dated_us, int64_t step_us)
 {
-    static struct survey survey;
+    static struct run_outline survey;
     good_run_make();
     survey.blank.topology = &good_topology;
     survey.outline.clocks.here.offset_us = GOOD_WALL;

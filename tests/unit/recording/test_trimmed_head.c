@@ -1,6 +1,6 @@
 #include "cluster/judge/recording/trimmed.h"
 
-#include "cluster/judge/check/findings.h"
+#include "cluster/judge/check/piece_results.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
@@ -15,7 +15,7 @@ static json_t *head_of(const char *observed, bool stood_still)
     snprintf(r.observed, sizeof r.observed, "%s", observed);
     struct trimmed *t = trimmed_new();
     t->trims = 1;
-    findings_add(t->findings, &t->findings_n, &r, "before the trim");
+    piece_results_add(t->findings, &t->findings_n, &r, "before the trim");
 
     char *text = trimmed_head(t);
     json_t *head = json_loads(text, 0, NULL);
@@ -46,7 +46,7 @@ static bool recalls_standstill(json_t *head)
     rmdir(folder);
 
     struct check_result r = {.id = "HOME-1", .verdict = VERDICT_PASS};
-    findings_recall(&t->findings[0], &r, 1);
+    piece_results_recall(&t->findings[0], &r, 1);
     trimmed_free(&t);
     return r.stood_still;
 }

@@ -1,4 +1,4 @@
-#include "cluster/judge/check/history/staff.h"
+#include "cluster/judge/check/history/agent_readiness.h"
 
 #include "cluster/judge/check/history/sip_history.h"
 #include "node/base/event_values.h"
@@ -10,7 +10,7 @@
 
 /* One agent, as of the last event. */
 struct desk {
-    struct staff_spell spell;
+    struct agent_readiness_spell spell;
     struct incarnation life; /* of its fleet */
     bool on_duty, registered;
     bool logged_out; /* and perhaps not back, under a policy other than `auto` */
@@ -70,7 +70,8 @@ static void note(const struct topology *t, struct desk *d, const struct event *e
     }
 }
 
-static void end_spell(const struct topology *t, struct desk *d, int64_t at, struct staff *all)
+static void end_spell(const struct topology *t, struct desk *d, int64_t at,
+                      struct agent_readiness *all)
 {
     const bool stays_out = d->logged_out && t->policies.login != LOGIN_AUTO;
     if (d->on_duty && d->registered && d->legs == 0 && !stays_out && d->spell.from < at) {
@@ -81,7 +82,7 @@ static void end_spell(const struct topology *t, struct desk *d, int64_t at, stru
 }
 
 static void find_spells(const struct history *h, const struct topology_agent *agent,
-                        struct staff *all)
+                        struct agent_readiness *all)
 {
     const struct key_index_row row = key_index_of(&h->index.by_device, agent->phone.v);
     struct desk d = {.spell.agent = agent};
@@ -102,7 +103,7 @@ static void find_spells(const struct history *h, const struct topology_agent *ag
     end_spell(h->topology, &d, h->end_us, all);
 }
 
-void staff_find(const struct history *h, struct staff *ret_staff)
+void agent_readiness_find(const struct history *h, struct agent_readiness *ret_staff)
 {
     const struct topology *t = h->topology;
     size_t most = t->agents_n + 1;
@@ -110,7 +111,7 @@ void staff_find(const struct history *h, struct staff *ret_staff)
         most += concerns_desk(e);
     }
 
-    *ret_staff = (struct staff){.spells = memory_new(most, sizeof *ret_staff->spells)};
+    *ret_staff = (struct agent_readiness){.spells = memory_new(most, sizeof *ret_staff->spells)};
     for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {
         if (!sip_history_is(h, agent->phone)) {
             find_spells(h, agent, ret_staff);
@@ -118,21 +119,21 @@ void staff_find(const struct history *h, struct staff *ret_staff)
     }
 }
 
-void staff_free(struct staff *staff)
+void agent_readiness_free(struct agent_readiness *staff)
 {
     free(staff->spells);
-    *staff = (struct staff){.n = 0};
+    *staff = (struct agent_readiness){.n = 0};
 }
 
-const struct staff_spell *staff_during(const struct staff *staff,
-                                       const struct topology_agent *agent, int64_t from,
-                                       int64_t until)
+const struct agent_readiness_spell *agent_readiness_during(const struct agent_readiness *staff,
+                                                           const struct topology_agent *agent,
+                                                           int64_t from, int64_t until)
 {
     size_t low = 0;
     size_t high = staff->n;
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
-        const struct staff_spell *s = &staff->spells[middle];
+        const struct agent_readiness_spell *s = &staff->spells[middle];
         if (s->agent < agent || (s->agent == agent && s->until < until)) {
             low = middle + 1;
         } else {
@@ -140,6 +141,6 @@ const struct staff_spell *staff_during(const struct staff *staff,
         }
     }
 
-    const struct staff_spell *s = &staff->spells[low];
+    const struct agent_readiness_spell *s = &staff->spells[low];
     return low < staff->n && s->agent == agent && s->from <= from ? s : NULL;
 }

@@ -1,6 +1,6 @@
 #include "cluster/judge/check/history/calm.h"
 
-#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -62,7 +62,7 @@ static void find_servers(const struct history *h, struct calm_period *p)
 {
     PROC_SET_EACH (node, design_kind(h->topology, PROC_NODE)) {
         if (history_up(h, node, SERVICE_CALLMANAGER, p->from) &&
-            prospect_holds_lease(h, node, p->from)) {
+            expected_service_holds_lease(h, node, p->from)) {
             p->nodes |= proc_set_of(node);
         }
     }
@@ -72,7 +72,7 @@ static void find_servers(const struct history *h, struct calm_period *p)
 
     PROC_SET_EACH (side, design_kind(h->topology, PROC_PG)) {
         const struct proc_id manager = topology_proc_of(h->topology, side)->ctimanager_node;
-        if (prospect_is_active(h, side, p->from) && proc_set_has(p->nodes, manager) &&
+        if (expected_service_is_active(h, side, p->from) && proc_set_has(p->nodes, manager) &&
             history_up(h, manager, SERVICE_CTIMANAGER, p->from) && has_desktops(h, side, p->from)) {
             p->sides |= proc_set_of(side);
         }
@@ -201,7 +201,7 @@ void calm_find(const struct history *h, struct calm *ret_calm)
     for (size_t i = 0; i < all.n && h->gaps == 0 && h->lines_gone == 0; i++) {
         struct calm_period p = {.from = history_plus(since, margin_us),
                                 .until = all.at[i].from - margin_us};
-        if (p.from < p.until && prospect_has_revision(h, LOGGED_SINCE, p.from)) {
+        if (p.from < p.until && expected_service_has_revision(h, LOGGED_SINCE, p.from)) {
             find_servers(h, &p);
             ret_calm->periods[ret_calm->n++] = p;
         }

@@ -1,7 +1,7 @@
 #include "cluster/judge/check/history/device_history.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -242,7 +242,7 @@ const struct history_owned *history_owned(const struct history *h, struct device
 struct proc_id history_owner(const struct history *h, struct device_id device, int64_t at)
 {
     if (topology_has_islands(h->topology)) {
-        return claims_owner(h, device, at);
+        return island_claims_owner(h, device, at);
     }
 
     const struct history_owned *owned = history_owned(h, device, at);
@@ -304,7 +304,7 @@ const struct history_move *history_rehomed(const struct history *h, struct devic
 /* Whether a node has claimed the device since its last registration, and still does. */
 static bool missed_claim(const struct history *h, struct device_id device, int64_t at)
 {
-    const struct history_claim *claim = claims_latest(h, device, at);
+    const struct history_claim *claim = island_claims_latest(h, device, at);
     const struct history_move *move =
         claim != NULL ? history_rehomed(h, device, claim->from) : NULL;
     return claim != NULL && (move == NULL || move->at > at);

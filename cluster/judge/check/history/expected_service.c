@@ -1,4 +1,4 @@
-#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/expected_service.h"
 
 #include "cluster/judge/check/history/outages.h"
 #include "node/base/design.h"
@@ -13,39 +13,40 @@
 static const struct {
     const char *clause, *text;
 } obstacles[] = {
-    [PROSPECT_NO_NODE] = {WORDS("no healthy node of a CallManager group was within reach")},
-    [PROSPECT_NO_SIDE] = {WORDS("no healthy PG side was within reach")},
-    [PROSPECT_NO_CONTROLLER] = {WORDS("no healthy controller was within reach")},
-    [PROSPECT_NO_MANAGER] = {WORDS("a PG side lost its CTI Manager, and never cross-connects")},
-    [PROSPECT_NO_DESKTOP_SERVER] = {WORDS("no working desktop server was within reach")},
-    [PROSPECT_NO_MAJORITY] = {WORDS("the nodes within reach had no Raft majority")},
-    [PROSPECT_LEADER_STAYS] = {WORDS("the Raft leader kept a majority elsewhere")},
-    [PROSPECT_NO_ROUTER] = {WORDS("the controller side lacked the device majority")},
-    [PROSPECT_NODES_APART] = {WORDS("two serving nodes could not reach each other")},
-    [PROSPECT_SIDE_STAYS] = {WORDS("the active PG side kept its other clients")},
+    [EXPECTED_SERVICE_NO_NODE] = {WORDS("no healthy node of a CallManager group was within reach")},
+    [EXPECTED_SERVICE_NO_SIDE] = {WORDS("no healthy PG side was within reach")},
+    [EXPECTED_SERVICE_NO_CONTROLLER] = {WORDS("no healthy controller was within reach")},
+    [EXPECTED_SERVICE_NO_MANAGER] = {WORDS(
+        "a PG side lost its CTI Manager, and never cross-connects")},
+    [EXPECTED_SERVICE_NO_DESKTOP_SERVER] = {WORDS("no working desktop server was within reach")},
+    [EXPECTED_SERVICE_NO_MAJORITY] = {WORDS("the nodes within reach had no Raft majority")},
+    [EXPECTED_SERVICE_LEADER_STAYS] = {WORDS("the Raft leader kept a majority elsewhere")},
+    [EXPECTED_SERVICE_NO_ROUTER] = {WORDS("the controller side lacked the device majority")},
+    [EXPECTED_SERVICE_NODES_APART] = {WORDS("two serving nodes could not reach each other")},
+    [EXPECTED_SERVICE_SIDE_STAYS] = {WORDS("the active PG side kept its other clients")},
 };
 #undef WORDS
 
-const char *prospect_text(enum prospect_obstacle obstacle)
+const char *expected_service_text(enum expected_service_obstacle obstacle)
 {
-    ASSERT(obstacle != PROSPECT_CLEAR);
+    ASSERT(obstacle != EXPECTED_SERVICE_CLEAR);
     return obstacles[obstacle].text;
 }
 
-const char *prospect_clause(enum prospect_obstacle obstacle)
+const char *expected_service_clause(enum expected_service_obstacle obstacle)
 {
-    ASSERT(obstacle != PROSPECT_CLEAR);
+    ASSERT(obstacle != EXPECTED_SERVICE_CLEAR);
     return obstacles[obstacle].clause;
 }
 
-enum prospect_obstacle prospect_named(const char *text)
+enum expected_service_obstacle expected_service_named(const char *text)
 {
-    for (size_t i = PROSPECT_CLEAR + 1; i < sizeof obstacles / sizeof obstacles[0]; i++) {
+    for (size_t i = EXPECTED_SERVICE_CLEAR + 1; i < sizeof obstacles / sizeof obstacles[0]; i++) {
         if (strcmp(text, obstacles[i].text) == 0) {
-            return (enum prospect_obstacle)i;
+            return (enum expected_service_obstacle)i;
         }
     }
-    return PROSPECT_CLEAR;
+    return EXPECTED_SERVICE_CLEAR;
 }
 
 /* -- What the processes logged. -- */
@@ -70,18 +71,18 @@ static bool is_on(const struct history *h, struct proc_id proc, enum event_kind 
     return (ended == NULL || ended < began) && (start == NULL || start < began);
 }
 
-bool prospect_holds_lease(const struct history *h, struct proc_id node, int64_t at)
+bool expected_service_holds_lease(const struct history *h, struct proc_id node, int64_t at)
 {
     return is_on(h, node, EVENT_LEASE_GOT, EVENT_LEASE_LOST, at);
 }
 
-bool prospect_takes_calls(const struct history *h, struct proc_id node, int64_t at)
+bool expected_service_takes_calls(const struct history *h, struct proc_id node, int64_t at)
 {
     return history_up(h, node, SERVICE_CALLMANAGER, at) &&
-           (topology_has_islands(h->topology) || prospect_holds_lease(h, node, at));
+           (topology_has_islands(h->topology) || expected_service_holds_lease(h, node, at));
 }
 
-bool prospect_is_active(const struct history *h, struct proc_id side, int64_t at)
+bool expected_service_is_active(const struct history *h, struct proc_id side, int64_t at)
 {
     return is_on(h, side, EVENT_PG_ACTIVE, EVENT_PG_STANDBY, at);
 }
@@ -90,7 +91,7 @@ static bool leads(const struct history *h, struct proc_id node, int64_t at)
 {
     const struct event *e = last_by(h, EVENT_RAFT_STATE, node, at);
     return e != NULL && event_raft_state_state(e) == RAFT_STATE_LEADER &&
-           prospect_holds_lease(h, node, at);
+           expected_service_holds_lease(h, node, at);
 }
 
 static bool routes_alone(const struct history *h, struct proc_id side, int64_t at)
@@ -99,7 +100,7 @@ static bool routes_alone(const struct history *h, struct proc_id side, int64_t a
     return e != NULL && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED;
 }
 
-bool prospect_has_revision(const struct history *h, int64_t revision, int64_t at)
+bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at)
 {
     bool known = false;
     PROC_SET_EACH (proc, proc_set_all(h->topology)) {
@@ -112,14 +113,14 @@ bool prospect_has_revision(const struct history *h, int64_t revision, int64_t at
     return known;
 }
 
-bool prospect_is_promised(const struct history *h, int64_t at)
+bool expected_service_is_promised(const struct history *h, int64_t at)
 {
-    return prospect_has_revision(h, PROMISED_SINCE, at);
+    return expected_service_has_revision(h, PROMISED_SINCE, at);
 }
 
 /* -- The healthy part. -- */
 
-int64_t prospect_next_change(const struct history *h, int64_t at)
+int64_t expected_service_next_change(const struct history *h, int64_t at)
 {
     int64_t next = HISTORY_FOREVER;
     for (HISTORY_OUTAGES(i, h, at + 1, next)) {
@@ -129,7 +130,8 @@ int64_t prospect_next_change(const struct history *h, int64_t at)
     return next;
 }
 
-static void take_outage(struct prospect *p, const struct history_outage *o, struct proc_id proc)
+static void take_outage(struct expected_service *p, const struct history_outage *o,
+                        struct proc_id proc)
 {
     if (o->service != SERVICE_NONE || o->fault == FAULT_CLOCK) {
         return; /* the process works on, and no timer runs by its wall clock */
@@ -146,7 +148,7 @@ static void take_outage(struct prospect *p, const struct history_outage *o, stru
     }
 }
 
-static void find_links(struct prospect *p)
+static void find_links(struct expected_service *p)
 {
     const struct history *h = p->h;
     const uint64_t all = proc_set_all(h->topology);
@@ -166,7 +168,7 @@ static void find_links(struct prospect *p)
     }
 }
 
-static uint64_t linked_to_any(const struct prospect *p, uint64_t procs)
+static uint64_t linked_to_any(const struct expected_service *p, uint64_t procs)
 {
     uint64_t linked = 0;
     PROC_SET_EACH (proc, procs) {
@@ -175,7 +177,7 @@ static uint64_t linked_to_any(const struct prospect *p, uint64_t procs)
     return linked;
 }
 
-static uint64_t linked_to_all(const struct prospect *p, uint64_t procs)
+static uint64_t linked_to_all(const struct expected_service *p, uint64_t procs)
 {
     uint64_t linked = p->healthy;
     PROC_SET_EACH (proc, procs) {
@@ -185,7 +187,7 @@ static uint64_t linked_to_all(const struct prospect *p, uint64_t procs)
 }
 
 /* A node that missed a recovery is shut out until an operator adds it again. */
-static uint64_t of_newest_era(const struct prospect *p, uint64_t nodes)
+static uint64_t of_newest_era(const struct expected_service *p, uint64_t nodes)
 {
     uint64_t newest = 0;
     int64_t newest_term = 0;
@@ -204,7 +206,7 @@ static uint64_t of_newest_era(const struct prospect *p, uint64_t nodes)
 }
 
 /* A node that has lost its disk votes again only when a majority without it has sent it the log. */
-static uint64_t abstaining(const struct prospect *p)
+static uint64_t abstaining(const struct expected_service *p)
 {
     uint64_t nodes = 0;
     PROC_SET_EACH (node, outages_wiped(p->h)) {
@@ -216,7 +218,7 @@ static uint64_t abstaining(const struct prospect *p)
     return nodes;
 }
 
-static void find_leases(struct prospect *p)
+static void find_leases(struct expected_service *p)
 {
     const struct members m = history_members(p->h, p->at);
     const uint64_t nodes = (m.voters | m.standbys) & proc_set_all(p->h->topology);
@@ -247,7 +249,7 @@ static void find_leases(struct prospect *p)
     }
 }
 
-static bool has_device_majority(const struct prospect *p, struct proc_id router)
+static bool has_device_majority(const struct expected_service *p, struct proc_id router)
 {
     const struct topology *t = p->h->topology;
     uint32_t all = 0, reached = 0;
@@ -263,7 +265,7 @@ static bool has_device_majority(const struct prospect *p, struct proc_id router)
     return topology_proc_of(t, router)->side == SIDE_A ? 2 * reached >= all : 2 * reached > all;
 }
 
-static void find_routers(struct prospect *p)
+static void find_routers(struct expected_service *p)
 {
     const uint64_t sides = design_kind(p->h->topology, PROC_ICM);
     if (members_count(sides) == 1 || (sides & p->healthy & ~p->unpaired) == sides) {
@@ -283,9 +285,9 @@ static void find_routers(struct prospect *p)
     }
 }
 
-void prospect_init(struct prospect *p, const struct history *h, int64_t at)
+void expected_service_init(struct expected_service *p, const struct history *h, int64_t at)
 {
-    *p = (struct prospect){.h = h, .at = at};
+    *p = (struct expected_service){.h = h, .at = at};
     find_links(p);
     find_leases(p);
     find_routers(p);
@@ -318,7 +320,7 @@ static uint64_t group_of(const struct topology *t, uint32_t group)
 }
 
 /* Whether healthy links join all that the user needs, if only these nodes and routers serve. */
-static bool could_serve(const struct prospect *p, const struct need *need, uint64_t nodes,
+static bool could_serve(const struct expected_service *p, const struct need *need, uint64_t nodes,
                         uint64_t routers)
 {
     uint64_t reach = nodes & p->callmanagers;
@@ -340,54 +342,56 @@ static bool could_serve(const struct prospect *p, const struct need *need, uint6
 }
 
 /* The first kind of server that is missing on the user's way, if no healthy ones join up. */
-static enum prospect_obstacle missing_server(const struct prospect *p, const struct need *need)
+static enum expected_service_obstacle missing_server(const struct expected_service *p,
+                                                     const struct need *need)
 {
     struct need nodes = *need;
     nodes.sides = 0;
     if (!could_serve(p, &nodes, p->healthy, 0)) {
-        return PROSPECT_NO_NODE;
+        return EXPECTED_SERVICE_NO_NODE;
     }
 
     if ((need->sides & p->healthy) == 0) {
-        return PROSPECT_NO_SIDE;
+        return EXPECTED_SERVICE_NO_SIDE;
     }
     if ((need->sides & linked_to_any(p, design_kind(p->h->topology, PROC_ICM))) == 0) {
-        return PROSPECT_NO_CONTROLLER;
+        return EXPECTED_SERVICE_NO_CONTROLLER;
     }
-    return PROSPECT_NO_MANAGER;
+    return EXPECTED_SERVICE_NO_MANAGER;
 }
 
 /* Apply the rules of the design one by one, to find the one that leaves no way. */
-static enum prospect_obstacle obstacle_to(const struct prospect *p, const struct need *need)
+static enum expected_service_obstacle obstacle_to(const struct expected_service *p,
+                                                  const struct need *need)
 {
     if (!could_serve(p, need, p->healthy, design_kind(p->h->topology, PROC_ICM))) {
         return missing_server(p, need);
     }
     if (!could_serve(p, need, p->healthy, p->routers)) {
-        return PROSPECT_NO_ROUTER;
+        return EXPECTED_SERVICE_NO_ROUTER;
     }
     if (topology_has_islands(p->h->topology) || could_serve(p, need, p->leased, p->routers)) {
-        return PROSPECT_CLEAR;
+        return EXPECTED_SERVICE_CLEAR;
     }
     if (could_serve(p, need, p->quorate, p->routers)) {
-        return PROSPECT_LEADER_STAYS;
+        return EXPECTED_SERVICE_LEADER_STAYS;
     }
-    return PROSPECT_NO_MAJORITY;
+    return EXPECTED_SERVICE_NO_MAJORITY;
 }
 
-enum prospect_obstacle prospect_of_device(const struct prospect *p,
-                                          const struct device_info *device)
+enum expected_service_obstacle expected_service_of_device(const struct expected_service *p,
+                                                          const struct device_info *device)
 {
     const uint64_t homes = group_of(p->h->topology, device->group);
     return obstacle_to(p, &(struct need){.fleet = device->fleet, .homes = homes});
 }
 
 /* Whether a cut parts two of the nodes although both take calls. Nothing then leaves either. */
-static bool serve_apart(const struct prospect *p, uint64_t nodes)
+static bool serve_apart(const struct expected_service *p, uint64_t nodes)
 {
     uint64_t serving = 0, beyond = 0;
     PROC_SET_EACH (node, nodes) {
-        if (prospect_takes_calls(p->h, node, p->at)) {
+        if (expected_service_takes_calls(p->h, node, p->at)) {
             serving |= proc_set_of(node);
             beyond |= p->cut[node.v];
         }
@@ -395,17 +399,17 @@ static bool serve_apart(const struct prospect *p, uint64_t nodes)
     return (serving & beyond) != 0;
 }
 
-enum prospect_obstacle prospect_of_caller(const struct prospect *p,
-                                          const struct device_info *gateway,
-                                          const struct topology_dialled *number)
+enum expected_service_obstacle expected_service_of_caller(const struct expected_service *p,
+                                                          const struct device_info *gateway,
+                                                          const struct topology_dialled *number)
 {
     const struct topology *t = p->h->topology;
     const struct need need = {.fleet = gateway->fleet,
                               .homes = group_of(t, gateway->group),
                               .holders = group_of(t, number->group),
                               .sides = design_pair(t, number->pair)};
-    const enum prospect_obstacle obstacle = obstacle_to(p, &need);
-    if (obstacle != PROSPECT_CLEAR) {
+    const enum expected_service_obstacle obstacle = obstacle_to(p, &need);
+    if (obstacle != EXPECTED_SERVICE_CLEAR) {
         return obstacle;
     }
 
@@ -417,26 +421,26 @@ enum prospect_obstacle prospect_of_caller(const struct prospect *p,
         passed |= need.homes & ~p->cut[gateway->fleet.v];
     }
     PROC_SET_EACH (side, need.sides) {
-        if (prospect_is_active(p->h, side, p->at)) {
+        if (expected_service_is_active(p->h, side, p->at)) {
             passed |= proc_set_of(topology_proc_of(t, side)->ctimanager_node);
         }
     }
-    return serve_apart(p, passed) ? PROSPECT_NODES_APART : PROSPECT_CLEAR;
+    return serve_apart(p, passed) ? EXPECTED_SERVICE_NODES_APART : EXPECTED_SERVICE_CLEAR;
 }
 
 /* Whether the side is active and still reaches one of `clients`. */
-static bool keeps_clients(const struct prospect *p, struct proc_id side, uint64_t clients)
+static bool keeps_clients(const struct expected_service *p, struct proc_id side, uint64_t clients)
 {
     PROC_SET_EACH (client, clients & ~p->cut[side.v]) {
         if (history_up(p->h, client, SERVICE_NONE, p->at)) {
-            return prospect_is_active(p->h, side, p->at);
+            return expected_service_is_active(p->h, side, p->at);
         }
     }
     return false;
 }
 
-enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc_id fleet,
-                                           uint32_t pair)
+enum expected_service_obstacle expected_service_of_desktop(const struct expected_service *p,
+                                                           struct proc_id fleet, uint32_t pair)
 {
     const struct topology *t = p->h->topology;
     const uint64_t servers = design_desktop_servers(t, pair);
@@ -449,43 +453,44 @@ enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc
     }
 
     if (through == 0) {
-        return PROSPECT_NO_DESKTOP_SERVER;
+        return EXPECTED_SERVICE_NO_DESKTOP_SERVER;
     }
 
     const struct need need = {.sides = design_pair(t, pair) & linked_to_any(p, through)};
     if (need.sides == 0) {
-        return PROSPECT_NO_SIDE;
+        return EXPECTED_SERVICE_NO_SIDE;
     }
 
     const uint64_t clients = servers != 0 ? servers : design_kind(t, PROC_FLEET);
     PROC_SET_EACH (side, design_pair(t, pair) & ~need.sides) {
         if (keeps_clients(p, side, clients & ~through)) {
-            return PROSPECT_SIDE_STAYS;
+            return EXPECTED_SERVICE_SIDE_STAYS;
         }
     }
     return obstacle_to(p, &need);
 }
 
-enum prospect_obstacle prospect_of_agent(const struct prospect *p,
-                                         const struct topology_agent *agent)
+enum expected_service_obstacle expected_service_of_agent(const struct expected_service *p,
+                                                         const struct topology_agent *agent)
 {
     const struct topology *t = p->h->topology;
     struct device_info phone;
     if (!topology_device_place(t, agent->phone, &phone)) {
-        return PROSPECT_NO_NODE;
+        return EXPECTED_SERVICE_NO_NODE;
     }
 
-    const enum prospect_obstacle at_desk = prospect_of_desktop(p, phone.fleet, agent->pair);
-    if (at_desk != PROSPECT_CLEAR) {
+    const enum expected_service_obstacle at_desk =
+        expected_service_of_desktop(p, phone.fleet, agent->pair);
+    if (at_desk != EXPECTED_SERVICE_CLEAR) {
         return at_desk;
     }
 
     const struct need need = {.fleet = phone.fleet,
                               .homes = group_of(t, phone.group),
                               .sides = design_pair(t, agent->pair)};
-    const enum prospect_obstacle obstacle = obstacle_to(p, &need);
-    if (obstacle == PROSPECT_CLEAR && serve_apart(p, design_kind(t, PROC_NODE))) {
-        return PROSPECT_NODES_APART;
+    const enum expected_service_obstacle obstacle = obstacle_to(p, &need);
+    if (obstacle == EXPECTED_SERVICE_CLEAR && serve_apart(p, design_kind(t, PROC_NODE))) {
+        return EXPECTED_SERVICE_NODES_APART;
     }
     return obstacle;
 }

@@ -1,27 +1,28 @@
-/* prospect: what the healthy part of a cluster could serve at one moment. Only a process or a link
- * without a fault is healthy. The obstacles are the outages by design (docs/reference/outages.md).
+/* expected_service: what the healthy part of a cluster could serve at one moment. Only a process or
+ * a link without a fault is healthy. The obstacles are the outages by design
+ * (docs/reference/outages.md).
  *
  * Each uint64_t is a proc_set. */
-#ifndef CLUSTER_JUDGE_CHECK_HISTORY_PROSPECT_H
-#define CLUSTER_JUDGE_CHECK_HISTORY_PROSPECT_H
+#ifndef CLUSTER_JUDGE_CHECK_HISTORY_EXPECTED_SERVICE_H
+#define CLUSTER_JUDGE_CHECK_HISTORY_EXPECTED_SERVICE_H
 
 #include "cluster/judge/check/history/history.h"
 
-enum prospect_obstacle {
-    PROSPECT_CLEAR,
-    PROSPECT_NO_NODE,
-    PROSPECT_NO_SIDE,
-    PROSPECT_NO_CONTROLLER,
-    PROSPECT_NO_MANAGER,
-    PROSPECT_NO_DESKTOP_SERVER,
-    PROSPECT_NO_MAJORITY,
-    PROSPECT_LEADER_STAYS,
-    PROSPECT_NO_ROUTER,
-    PROSPECT_NODES_APART,
-    PROSPECT_SIDE_STAYS
+enum expected_service_obstacle {
+    EXPECTED_SERVICE_CLEAR,
+    EXPECTED_SERVICE_NO_NODE,
+    EXPECTED_SERVICE_NO_SIDE,
+    EXPECTED_SERVICE_NO_CONTROLLER,
+    EXPECTED_SERVICE_NO_MANAGER,
+    EXPECTED_SERVICE_NO_DESKTOP_SERVER,
+    EXPECTED_SERVICE_NO_MAJORITY,
+    EXPECTED_SERVICE_LEADER_STAYS,
+    EXPECTED_SERVICE_NO_ROUTER,
+    EXPECTED_SERVICE_NODES_APART,
+    EXPECTED_SERVICE_SIDE_STAYS
 };
 
-struct prospect {
+struct expected_service {
     const struct history *h;
     int64_t at;
     uint64_t healthy;
@@ -34,37 +35,38 @@ struct prospect {
     uint64_t routers;              /* controller sides that may serve */
 };
 
-void prospect_init(struct prospect *p, const struct history *h, int64_t at);
-const char *prospect_text(enum prospect_obstacle obstacle);
+void expected_service_init(struct expected_service *p, const struct history *h, int64_t at);
+const char *expected_service_text(enum expected_service_obstacle obstacle);
 /* The obstacle alone, for a sentence that says "by design" itself. */
-const char *prospect_clause(enum prospect_obstacle obstacle);
-/* The inverse of prospect_text, the key of a check's excused cases; else PROSPECT_CLEAR. */
-enum prospect_obstacle prospect_named(const char *text);
+const char *expected_service_clause(enum expected_service_obstacle obstacle);
+/* The inverse of expected_service_text, the key of a check's excused cases; else
+ * EXPECTED_SERVICE_CLEAR. */
+enum expected_service_obstacle expected_service_named(const char *text);
 
 /* What keeps a fleet's phone or gateway from a CallManager, a gateway's caller from the router, and
  * an agent's desktop from an active PG side. */
-enum prospect_obstacle prospect_of_device(const struct prospect *p,
-                                          const struct device_info *device);
-enum prospect_obstacle prospect_of_caller(const struct prospect *p,
-                                          const struct device_info *gateway,
-                                          const struct topology_dialled *number);
-enum prospect_obstacle prospect_of_desktop(const struct prospect *p, struct proc_id fleet,
-                                           uint32_t pair);
+enum expected_service_obstacle expected_service_of_device(const struct expected_service *p,
+                                                          const struct device_info *device);
+enum expected_service_obstacle expected_service_of_caller(const struct expected_service *p,
+                                                          const struct device_info *gateway,
+                                                          const struct topology_dialled *number);
+enum expected_service_obstacle expected_service_of_desktop(const struct expected_service *p,
+                                                           struct proc_id fleet, uint32_t pair);
 /* What keeps callers from an agent. A call may need any node that serves. */
-enum prospect_obstacle prospect_of_agent(const struct prospect *p,
-                                         const struct topology_agent *agent);
+enum expected_service_obstacle expected_service_of_agent(const struct expected_service *p,
+                                                         const struct topology_agent *agent);
 
 /* The first moment after `at` at which an outage begins or ends; or HISTORY_FOREVER. */
-int64_t prospect_next_change(const struct history *h, int64_t at);
+int64_t expected_service_next_change(const struct history *h, int64_t at);
 /* Whether all nodes have at least this EVENT_SERVICE_REVISION. */
-bool prospect_has_revision(const struct history *h, int64_t revision, int64_t at);
+bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at);
 /* Whether all nodes are of a release that promises service during a fault. */
-bool prospect_is_promised(const struct history *h, int64_t at);
+bool expected_service_is_promised(const struct history *h, int64_t at);
 
 /* What a running process last logged: that it holds a lease; that its CallManager takes new calls,
  * which under `islands` needs no lease; that it is the active PG side. */
-bool prospect_holds_lease(const struct history *h, struct proc_id node, int64_t at);
-bool prospect_takes_calls(const struct history *h, struct proc_id node, int64_t at);
-bool prospect_is_active(const struct history *h, struct proc_id side, int64_t at);
+bool expected_service_holds_lease(const struct history *h, struct proc_id node, int64_t at);
+bool expected_service_takes_calls(const struct history *h, struct proc_id node, int64_t at);
+bool expected_service_is_active(const struct history *h, struct proc_id side, int64_t at);
 
 #endif

@@ -1,11 +1,11 @@
 #include "cluster/judge/check/history/history.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/device_history.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/pg_windows.h"
 #include "cluster/judge/check/history/standstill.h"
-#include "cluster/judge/check/history/windows.h"
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -161,8 +161,8 @@ void history_prepare(struct history *h)
     device_history_find(h);
     outages_find(h);
     history_index_outages(h);
-    claims_find(h);
-    windows_find(h);
+    island_claims_find(h);
+    pg_windows_find(h);
     standstill_find(h);
 }
 

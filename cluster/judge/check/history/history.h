@@ -152,7 +152,7 @@ struct history_owned {
     uint32_t given, taken; /* newest epoch with an owner, and without one */
 };
 
-/* A period in which a node served a device, under the policy `islands` (claims.h). */
+/* A period in which a node served a device, under the policy `islands` (island_claims.h). */
 struct history_claim {
     struct proc_id node;
     int64_t from, until;

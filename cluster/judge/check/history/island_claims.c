@@ -1,4 +1,4 @@
-#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/island_claims.h"
 
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -71,8 +71,8 @@ static uint32_t made_by(const struct history *h, struct device_id device, int64_
     return low;
 }
 
-const struct history_claim *claims_numbered(const struct history *h, struct device_id device,
-                                            struct proc_id node, int64_t counter, int64_t at)
+const struct history_claim *island_claims_numbered(const struct history *h, struct device_id device,
+                                                   struct proc_id node, int64_t counter, int64_t at)
 {
     for (uint32_t i = made_by(h, device, at); i > 0; i--) {
         const struct history_claim *claim = &h->claims[h->claims_of[device.v].first + i - 1];
@@ -83,8 +83,8 @@ const struct history_claim *claims_numbered(const struct history *h, struct devi
     return NULL;
 }
 
-const struct history_claim *claims_under(const struct history *h, const struct event *e,
-                                         struct proc_id node, bool provisional)
+const struct history_claim *island_claims_under(const struct history *h, const struct event *e,
+                                                struct proc_id node, bool provisional)
 {
     for (uint32_t i = made_by(h, e->device, e->at.us); i > 0; i--) {
         const struct history_claim *claim = &h->claims[h->claims_of[e->device.v].first + i - 1];
@@ -96,8 +96,8 @@ const struct history_claim *claims_under(const struct history *h, const struct e
     return NULL;
 }
 
-const struct history_claim *claims_latest(const struct history *h, struct device_id device,
-                                          int64_t at)
+const struct history_claim *island_claims_latest(const struct history *h, struct device_id device,
+                                                 int64_t at)
 {
     for (uint32_t i = made_by(h, device, at); i > 0; i--) {
         const struct history_claim *claim = &h->claims[h->claims_of[device.v].first + i - 1];
@@ -108,9 +108,9 @@ const struct history_claim *claims_latest(const struct history *h, struct device
     return NULL;
 }
 
-struct proc_id claims_owner(const struct history *h, struct device_id device, int64_t at)
+struct proc_id island_claims_owner(const struct history *h, struct device_id device, int64_t at)
 {
-    const struct history_claim *claim = claims_latest(h, device, at);
+    const struct history_claim *claim = island_claims_latest(h, device, at);
     return claim != NULL ? claim->node : (struct proc_id){0};
 }
 
@@ -148,8 +148,8 @@ static void find_sessions(struct history *h)
     }
 }
 
-bool claims_apart(const struct history *h, struct proc_id node, struct proc_id peer, int64_t from,
-                  int64_t until)
+bool island_claims_apart(const struct history *h, struct proc_id node, struct proc_id peer,
+                         int64_t from, int64_t until)
 {
     for (const struct history_session *s = h->sessions; s < h->sessions + h->sessions_n; s++) {
         if (proc_id_eq(s->node, node) && proc_id_eq(s->peer, peer) && s->from <= from &&
@@ -160,7 +160,7 @@ bool claims_apart(const struct history *h, struct proc_id node, struct proc_id p
     return !proc_id_eq(node, peer);
 }
 
-void claims_find(struct history *h)
+void island_claims_find(struct history *h)
 {
     const bool islands = topology_has_islands(h->topology);
     size_t claims = 0;

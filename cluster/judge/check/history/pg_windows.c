@@ -1,4 +1,4 @@
-#include "cluster/judge/check/history/windows.h"
+#include "cluster/judge/check/history/pg_windows.h"
 
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
@@ -503,7 +503,7 @@ static int64_t desktops_away_us(const struct history *h)
     return longest;
 }
 
-void windows_find(struct history *h)
+void pg_windows_find(struct history *h)
 {
     h->desktops_away_us = desktops_away_us(h);
     make_room(h);

@@ -1,7 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
@@ -171,7 +171,7 @@ static const char *why_unknown(const struct history *h, const struct event *rout
         return "without a majority, the registry could not record the loss of the phone";
     }
     if (history_missed_ack(h, device, at) ||
-        proc_id_some(claims_owner(h, device, at - TOLERANCE_PHONE_NEWS_US))) {
+        proc_id_some(island_claims_owner(h, device, at - TOLERANCE_PHONE_NEWS_US))) {
         return "a node served the phone, which did not know it";
     }
     if (has_just_woken(h, routed, lost)) {
@@ -321,7 +321,7 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
 
         const bool changed = claim->until <= at || (i > span.first && claim->from >= since);
         if (changed ||
-            claims_apart(h, p->ctimanager_node, claim->node, max(since, claim->from), at)) {
+            island_claims_apart(h, p->ctimanager_node, claim->node, max(since, claim->from), at)) {
             return true;
         }
     }

@@ -4,8 +4,8 @@
 
 #include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/check/history/prospect.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
@@ -228,7 +228,7 @@ static void judge_keys(struct content *c)
         const struct history_row *newer = b < h->rows + h->rows_n ? b : a;
         if (a->day != b->day || a->router_key != b->router_key || call_id_eq(a->call, b->call) ||
             strcmp(a->ani, b->ani) == 0 || newer >= h->rows + h->rows_n ||
-            !history_covers(h, newer->at_us) || !prospect_is_promised(h, newer->at_us)) {
+            !history_covers(h, newer->at_us) || !expected_service_is_promised(h, newer->at_us)) {
             continue;
         }
 
@@ -250,7 +250,7 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
     for (const struct ledger_entry *entry = l->entries; entry < l->entries + l->entries_n;
          entry++) {
         if (entry->leg == UINT32_MAX || entry->found >= LEDGER_LOST ||
-            !prospect_is_promised(h, h->legs[entry->leg].begin_us)) {
+            !expected_service_is_promised(h, h->legs[entry->leg].begin_us)) {
             continue;
         }
         for (uint32_t i = 0; i < entry->rows_n; i++) {

@@ -1,8 +1,8 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/check/history/prospect.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/config.h"
@@ -66,7 +66,8 @@ static uint64_t fleets_deprived(const struct history *h, const struct history_ou
         return fleets;
     }
 
-    if (fault_row(o->fault)->target != FAULT_TARGET_PARTS || !prospect_is_promised(h, o->from) ||
+    if (fault_row(o->fault)->target != FAULT_TARGET_PARTS ||
+        !expected_service_is_promised(h, o->from) ||
         !topology_proc_of(h->topology, o->proc)->callmanager) {
         return 0;
     }
@@ -102,9 +103,9 @@ static bool has_refuge_beyond(const struct history *h, const struct device_info 
         return false;
     }
 
-    struct prospect p;
-    prospect_init(&p, h, min(min(until, h->end_us), cut->until - 1));
-    return prospect_of_device(&p, info) == PROSPECT_CLEAR;
+    struct expected_service p;
+    expected_service_init(&p, h, min(min(until, h->end_us), cut->until - 1));
+    return expected_service_of_device(&p, info) == EXPECTED_SERVICE_CLEAR;
 }
 
 /* Whether a device that loses `lost` could register elsewhere throughout from..until. That needs a
@@ -311,10 +312,11 @@ static int64_t manual_until(const struct history *h)
 
 /* Whether a device is rightly at `server` when the run ends, although it reaches `home`: a fault
  * that still lasts has taken the lease of that node, or parts the two nodes. */
-static bool is_kept_away(const struct prospect *p, struct proc_id home, struct proc_id server)
+static bool is_kept_away(const struct expected_service *p, struct proc_id home,
+                         struct proc_id server)
 {
     const struct history *h = p->h;
-    if (!proc_id_some(server) || !prospect_is_promised(h, p->at)) {
+    if (!proc_id_some(server) || !expected_service_is_promised(h, p->at)) {
         return false;
     }
     if (connectivity_node_sound(h, home, p->at, p->at)) {
@@ -329,7 +331,8 @@ static bool is_kept_away(const struct prospect *p, struct proc_id home, struct p
 }
 
 /* The first member of the device's group that lives, and is not cut off from it; or none. */
-static struct proc_id first_in_reach(const struct prospect *p, const struct device_info *info)
+static struct proc_id first_in_reach(const struct expected_service *p,
+                                     const struct device_info *info)
 {
     const struct topology_group *g = &p->h->topology->groups[info->group];
     for (uint32_t i = 0; i < g->members_n; i++) {
@@ -358,8 +361,8 @@ static void count_at_home(const struct history *h, struct tally *t)
     uint64_t early = 0;
     uint64_t on_the_way = 0;
 
-    struct prospect end;
-    prospect_init(&end, h, h->end_us);
+    struct expected_service end;
+    expected_service_init(&end, h, h->end_us);
 
     for (uint32_t d = 1; d <= h->devices_n && calm <= h->end_us; d++) {
         struct device_id id = {d};

@@ -1,8 +1,8 @@
 #include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -206,7 +206,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
     for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
         const int64_t since = max(calm, unchanged_since(h, id));
         const bool same =
-            proc_id_eq(claims_owner(h, id, h->end_us), recorded_owner(h, id, h->end_us));
+            proc_id_eq(island_claims_owner(h, id, h->end_us), recorded_owner(h, id, h->end_us));
         const int64_t took = (same ? recorded_since(h, id) : h->end_us) - since;
 
         if (took > bound && history_covers(h, since + took)) {
@@ -255,16 +255,16 @@ static void judge_reset(const struct history *h, const struct meeting *m, struct
 static bool is_explained(const struct history *h, const struct event *e)
 {
     const struct history_claim *own =
-        claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
-    const struct history_claim *other = claims_numbered(
+        island_claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
+    const struct history_claim *other = island_claims_numbered(
         h, e->device, e->peer, event_duplicate_peer_counter(e), eras_left_us(h, e->peer, e));
     if (own == NULL || other == NULL) {
         return own != NULL && outages_unlogged(h, e->peer, e->at.us, e->at.us);
     }
 
     const int64_t from = max(own->from, other->from);
-    return claims_apart(h, e->proc, e->peer, from, e->at.us) ||
-           claims_apart(h, e->peer, e->proc, from, e->at.us);
+    return island_claims_apart(h, e->proc, e->peer, from, e->at.us) ||
+           island_claims_apart(h, e->peer, e->proc, from, e->at.us);
 }
 
 /* Whether the node went on serving a phone or gateway that it had logged as a duplicate. */
@@ -272,7 +272,7 @@ static bool is_kept(const struct history *h, const struct event *e)
 {
     struct device_info info;
     const struct history_claim *own =
-        claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
+        island_claims_numbered(h, e->device, e->proc, event_duplicate_counter(e), e->at.us);
     return own != NULL && min(own->until, h->end_us) > e->at.us + delivery_us(h) &&
            topology_device_place(h->topology, e->device, &info) &&
            info.kind != DEVICE_KIND_ROUTE_POINT;

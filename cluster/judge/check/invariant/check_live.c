@@ -1,8 +1,8 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/check/history/prospect.h"
 #include "node/base/event_values.h"
 #include "node/base/fault_event.h"
 #include "node/base/minmax.h"
@@ -219,23 +219,23 @@ static struct check_example late_member(const struct history *h, int64_t calm)
     const int64_t bound = h->topology->timers.live_bound.us;
 
     /* A node that exited because of its disk starts only after the heal. */
-    while (prospect_next_change(h, calm) <= calm + bound) {
-        calm = prospect_next_change(h, calm);
+    while (expected_service_next_change(h, calm) <= calm + bound) {
+        calm = expected_service_next_change(h, calm);
     }
 
     const int64_t due = calm + bound;
-    if (due > h->end_us || !history_covers(h, due) || !prospect_is_promised(h, due)) {
+    if (due > h->end_us || !history_covers(h, due) || !expected_service_is_promised(h, due)) {
         return (struct check_example){0};
     }
 
-    struct prospect prospect;
-    prospect_init(&prospect, h, due);
+    struct expected_service prospect;
+    expected_service_init(&prospect, h, due);
     PROC_SET_EACH (node, prospect.leased) {
         const struct event *got = history_next(h, EVENT_LEASE_GOT, node, history_from(h, calm));
         const struct event *lost = history_last(h, EVENT_LEASE_LOST, node, history_from(h, due));
         const bool came_back = got != NULL && got->at.us <= due;
         const bool just_lost = lost != NULL && lost->at.us > due - bound / 2;
-        if (!prospect_holds_lease(h, node, due) && !came_back && !just_lost) {
+        if (!expected_service_holds_lease(h, node, due) && !came_back && !just_lost) {
             return (struct check_example){.at_us = due, .proc = node};
         }
     }
@@ -276,7 +276,7 @@ static int64_t undone_at(const struct history *h, const struct history_outage *o
 /* A member that was healed, and never started. Its outage is still open, so it is not late. */
 static struct check_example unstarted_member(const struct history *h)
 {
-    if (!history_covers(h, h->end_us) || !prospect_is_promised(h, h->end_us)) {
+    if (!history_covers(h, h->end_us) || !expected_service_is_promised(h, h->end_us)) {
         return (struct check_example){0};
     }
 

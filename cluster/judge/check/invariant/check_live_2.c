@@ -2,9 +2,9 @@
  * only an outage that lasts, because a sound site has short ones, as when a phone moves. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/agent_readiness.h"
 #include "cluster/judge/check/history/dial.h"
-#include "cluster/judge/check/history/prospect.h"
-#include "cluster/judge/check/history/staff.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -18,20 +18,20 @@ enum user { USER_DEVICE, USER_DESKTOP, USER_CALLER, USERS };
 
 struct look {
     const struct history *h;
-    struct prospect prospect;
-    struct staff staff;
+    struct expected_service prospect;
+    struct agent_readiness staff;
     int64_t from, at, until; /* half a bound earlier; the look; the next look or change */
     uint64_t served, unserved[USERS];
     struct check_result *result;
 };
 
 static void count(struct look *l, enum user user, struct device_id device, bool served,
-                  enum prospect_obstacle obstacle)
+                  enum expected_service_obstacle obstacle)
 {
     if (served) {
         l->served++;
-    } else if (obstacle != PROSPECT_CLEAR) {
-        cases_excuse(&l->result->cases, 1, prospect_text(obstacle));
+    } else if (obstacle != EXPECTED_SERVICE_CLEAR) {
+        cases_excuse(&l->result->cases, 1, expected_service_text(obstacle));
     } else {
         l->unserved[user]++;
         if (l->result->example.at_us == 0) {
@@ -67,7 +67,7 @@ static bool can_call(const struct look *l, struct device_id device, struct proc_
                      int64_t at)
 {
     const struct proc_id node = history_server(l->h, device, at);
-    return reaches(l, fleet, node) && prospect_takes_calls(l->h, node, at);
+    return reaches(l, fleet, node) && expected_service_takes_calls(l->h, node, at);
 }
 
 static bool is_in_call(const struct look *l, struct device_id device, struct proc_id fleet,
@@ -80,8 +80,9 @@ static bool is_in_call(const struct look *l, struct device_id device, struct pro
 static void judge_device(struct look *l, struct device_id id, const struct device_info *device)
 {
     const bool served = lately(l, can_call, id, device->fleet);
-    const enum prospect_obstacle obstacle = prospect_of_device(&l->prospect, device);
-    if (obstacle == PROSPECT_NO_NODE && topology_srst_place(l->h->topology, id) != 0) {
+    const enum expected_service_obstacle obstacle =
+        expected_service_of_device(&l->prospect, device);
+    if (obstacle == EXPECTED_SERVICE_NO_NODE && topology_srst_place(l->h->topology, id) != 0) {
         return; /* its branch router serves it */
     }
 
@@ -114,11 +115,11 @@ static bool has_desktop(const struct look *l, struct device_id phone, struct pro
         return false;
     }
     if (history_kind(h, server) == PROC_PG) {
-        return prospect_is_active(h, server, at);
+        return expected_service_is_active(h, server, at);
     }
 
     const struct event *e = history_last(h, EVENT_DESKTOP_SERVER, server, history_from(h, at + 1));
-    return e != NULL && reaches(l, server, e->peer) && prospect_is_active(h, e->peer, at);
+    return e != NULL && reaches(l, server, e->peer) && expected_service_is_active(h, e->peer, at);
 }
 
 /* A fleet with a fault of its own is no witness, and SIP devices and route points have none. */
@@ -142,7 +143,7 @@ static void judge_devices(struct look *l)
         const struct proc_id fleet = topology_desktop(t, agent->phone);
         if (is_witness(l, fleet)) {
             count(l, USER_DESKTOP, agent->phone, lately(l, has_desktop, agent->phone, fleet),
-                  prospect_of_desktop(&l->prospect, fleet, agent->pair));
+                  expected_service_of_desktop(&l->prospect, fleet, agent->pair));
         }
     }
 }
@@ -158,7 +159,7 @@ struct callers {
  * from the best placed of them. Without such an agent, a wait in the queue is no outage. */
 struct team {
     bool idle;
-    enum prospect_obstacle obstacle;
+    enum expected_service_obstacle obstacle;
 };
 
 /* Whether every process and link works well, or not at all. A slow one may delay any agent. */
@@ -180,12 +181,13 @@ static void find_teams(const struct look *l, struct team *teams)
     }
 
     for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {
-        const struct staff_spell *spell = staff_during(&l->staff, agent, l->at, l->until - 1);
+        const struct agent_readiness_spell *spell =
+            agent_readiness_during(&l->staff, agent, l->at, l->until - 1);
         struct team *team = &teams[agent->skill];
-        const bool can_improve = !team->idle || team->obstacle != PROSPECT_CLEAR;
+        const bool can_improve = !team->idle || team->obstacle != EXPECTED_SERVICE_CLEAR;
         if (spell != NULL && spell->due <= l->at && can_improve &&
             is_witness(l, topology_desktop(t, agent->phone))) {
-            *team = (struct team){true, prospect_of_agent(&l->prospect, agent)};
+            *team = (struct team){true, expected_service_of_agent(&l->prospect, agent)};
         }
     }
 }
@@ -219,11 +221,12 @@ static void take_caller(struct look *l, const struct event *e, const struct devi
         return;
     }
 
-    enum prospect_obstacle obstacle = prospect_of_caller(&l->prospect, gateway, number);
-    if (obstacle == PROSPECT_CLEAR && !refused) {
+    enum expected_service_obstacle obstacle =
+        expected_service_of_caller(&l->prospect, gateway, number);
+    if (obstacle == EXPECTED_SERVICE_CLEAR && !refused) {
         obstacle = teams[number->skill].obstacle;
     }
-    if (obstacle != PROSPECT_CLEAR) {
+    if (obstacle != EXPECTED_SERVICE_CLEAR) {
         count(l, USER_CALLER, point, false, obstacle);
         return;
     }
@@ -252,9 +255,9 @@ static void take_refusals(struct look *l, struct device_id id, const struct devi
     }
 
     for (uint32_t i = 0; i < h->topology->dialled_n; i++) {
-        const enum prospect_obstacle obstacle =
-            prospect_of_caller(&l->prospect, gateway, &h->topology->dialled[i]);
-        if (obstacle != PROSPECT_CLEAR) {
+        const enum expected_service_obstacle obstacle =
+            expected_service_of_caller(&l->prospect, gateway, &h->topology->dialled[i]);
+        if (obstacle != EXPECTED_SERVICE_CLEAR) {
             count(l, USER_CALLER, id, false, obstacle);
             return;
         }
@@ -290,7 +293,7 @@ static void judge_callers(struct look *l)
     for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
         const struct callers *c = &by_device[id.v];
         if (c->through > 0 || c->turned_away >= TURNED_AWAY_MIN) {
-            count(l, USER_CALLER, id, c->through > 0, PROSPECT_CLEAR);
+            count(l, USER_CALLER, id, c->through > 0, EXPECTED_SERVICE_CLEAR);
         }
     }
     free(teams);
@@ -324,9 +327,9 @@ static void judge_period(struct look *l, int64_t from, int64_t until)
         const int64_t next_us = next < h->events_n ? h->events[next].at.us : until;
         const int64_t skipped = (next_us - l->at) / bound * bound;
 
-        if (history_covers(h, l->at) && prospect_is_promised(h, l->at) &&
+        if (history_covers(h, l->at) && expected_service_is_promised(h, l->at) &&
             !history_meddled(h, l->at - bound, l->until)) {
-            prospect_init(&l->prospect, h, l->at);
+            expected_service_init(&l->prospect, h, l->at);
             judge_devices(l);
             judge_callers(l);
         }
@@ -337,13 +340,13 @@ static void judge_period(struct look *l, int64_t from, int64_t until)
 void check_live_2(const struct history *h, struct check_result *ret)
 {
     struct look l = {.h = h, .result = ret};
-    staff_find(h, &l.staff);
-    for (int64_t from = prospect_next_change(h, INT64_MIN); from < h->end_us;) {
-        const int64_t until = min(prospect_next_change(h, from), h->end_us);
+    agent_readiness_find(h, &l.staff);
+    for (int64_t from = expected_service_next_change(h, INT64_MIN); from < h->end_us;) {
+        const int64_t until = min(expected_service_next_change(h, from), h->end_us);
         judge_period(&l, from, until);
         from = until;
     }
-    staff_free(&l.staff);
+    agent_readiness_free(&l.staff);
 
     const long long bound_ms = h->topology->timers.live_bound.us / 1000;
     const uint64_t bad =
@@ -361,7 +364,7 @@ void check_live_2(const struct history *h, struct check_result *ret)
     } else if (verdict == VERDICT_PASS) {
         check_report(ret, verdict, "all that could be served was, once a fault had lasted %lld ms",
                      bound_ms);
-    } else if (!prospect_is_promised(h, h->end_us)) {
+    } else if (!expected_service_is_promised(h, h->end_us)) {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of a release before 1.2.0");
     } else {
         check_report(ret, verdict, "no fault lasted %lld ms while anything could be served",

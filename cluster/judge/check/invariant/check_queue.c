@@ -2,9 +2,9 @@
  * the skill group, or is overtaken by a later caller. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/agent_readiness.h"
 #include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/dial.h"
-#include "cluster/judge/check/history/staff.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -47,7 +47,8 @@ static void note_example(struct queues *q, int64_t at, struct device_id device)
 
 /* -- Agents. -- */
 
-static void judge_spell(struct queues *q, const struct calm_period *p, const struct staff_spell *s)
+static void judge_spell(struct queues *q, const struct calm_period *p,
+                        const struct agent_readiness_spell *s)
 {
     const int64_t from = max(s->from, p->from);
     const int64_t until = min(s->until, p->until);
@@ -75,16 +76,16 @@ static void judge_spell(struct queues *q, const struct calm_period *p, const str
 static void judge_agents(struct queues *q)
 {
     const struct calm_period *end = q->calm.periods + q->calm.n;
-    struct staff staff;
-    staff_find(q->h, &staff);
+    struct agent_readiness staff;
+    agent_readiness_find(q->h, &staff);
 
-    for (const struct staff_spell *s = staff.spells; s < staff.spells + staff.n; s++) {
+    for (const struct agent_readiness_spell *s = staff.spells; s < staff.spells + staff.n; s++) {
         for (const struct calm_period *p = calm_after(&q->calm, s->from);
              p < end && p->from < s->until; p++) {
             judge_spell(q, p, s);
         }
     }
-    staff_free(&staff);
+    agent_readiness_free(&staff);
 }
 
 /* -- Callers. -- */

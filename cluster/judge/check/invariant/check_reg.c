@@ -1,7 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/agreement.h"
@@ -184,7 +184,7 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
             era = e;
             next = eras_next(h, e);
         } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch <= era->epoch &&
-                   claims_under(h, e, e->proc, true) == NULL) {
+                   island_claims_under(h, e, e->proc, true) == NULL) {
             ret->example = check_example_of(e);
             char device[CHECK_DEVICE_LEN];
             check_fail(ret,
@@ -216,7 +216,7 @@ static struct acks judge_acks(const struct history *h, struct cases *cases)
         if (!proc_id_some(node)) {
             continue;
         }
-        if (claims_under(h, e, node, true) != NULL) {
+        if (island_claims_under(h, e, node, true) != NULL) {
             cases_excuse(cases, at_device && covered, "a provisional claim promises no commit");
             continue;
         }
@@ -370,7 +370,7 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
             continue;
         }
 
-        const struct history_claim *claim = claims_under(h, e, e->proc, false);
+        const struct history_claim *claim = island_claims_under(h, e, e->proc, false);
         acks += e->kind == EVENT_REGISTER_ACKED;
         presses += e->kind == EVENT_KEY_TAKEN;
         if (first == NULL && (claim == NULL || !still_holds(h, claim, e))) {

@@ -1,8 +1,8 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/check/history/prospect.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -60,7 +60,8 @@ static bool could_commit(const struct history *h, struct proc_id node, int64_t f
             return false;
         }
     }
-    return prospect_holds_lease(h, node, from) && !history_lacked_lease(h, node, from, until);
+    return expected_service_holds_lease(h, node, from) &&
+           !history_lacked_lease(h, node, from, until);
 }
 
 /* Whether a keepalive from before the absence may have reached the node in from..until. */
@@ -89,7 +90,7 @@ static bool is_excused(const struct history *h, const struct absence *a, int64_t
 static void judge_absence(const struct history *h, struct absence a, struct findings *f)
 {
     if (!history_covers(h, a.from) || !is_listed(h, &a, a.from) ||
-        !prospect_is_promised(h, a.from)) {
+        !expected_service_is_promised(h, a.from)) {
         return;
     }
 
@@ -119,7 +120,7 @@ static void judge_absence(const struct history *h, struct absence a, struct find
             return;
         }
 
-        const int64_t change = prospect_next_change(h, from);
+        const int64_t change = expected_service_next_change(h, from);
         from = min(history_plus(change, h->topology->timers.phone_keepalive.us), due);
     }
 }
@@ -215,7 +216,7 @@ static void judge_reset(const struct history *h, const struct event *reset, stru
     struct device_info info;
     if (topology_has_islands(h->topology) || !history_covers(h, reset->at.us) ||
         !topology_device_place(h->topology, reset->device, &info) || info.sip ||
-        !prospect_is_promised(h, reset->at.us)) {
+        !expected_service_is_promised(h, reset->at.us)) {
         return;
     }
 
@@ -267,7 +268,7 @@ static void report(const struct history *h, const struct findings *f, struct che
         check_report(ret, verdict,
                      "%llu abandoned registrations and %llu outdated sessions ended in time",
                      (unsigned long long)f->left, (unsigned long long)f->ended);
-    } else if (prospect_is_promised(h, h->end_us)) {
+    } else if (expected_service_is_promised(h, h->end_us)) {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     } else {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of an older release");

@@ -3,7 +3,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/consultation.h"
-#include "cluster/judge/check/history/prospect.h"
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -126,7 +126,7 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
     for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
         if (leg->answer_us != 0 && history_covers_leg(h, leg) &&
             !history_is_srst_call(h, leg->call) && !sip_history_in_call(h, leg->call) &&
-            prospect_is_promised(h, leg->answer_us)) {
+            expected_service_is_promised(h, leg->answer_us)) {
             judge_leg(h, leg, &t, &ret->cases);
         }
     }

@@ -2,7 +2,7 @@
 
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
-#include "cluster/judge/check/ledger/stored.h"
+#include "cluster/judge/check/ledger/stored_rows.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 
@@ -65,11 +65,11 @@ static uint32_t loggers_of(const struct history *h)
 
 void check_tcd_2(const struct history *h, struct check_result *ret)
 {
-    struct stored all;
+    struct stored_rows all;
     uint64_t compared = 0;
     uint64_t changed = 0;
     int64_t example_key = 0;
-    stored_find(h, &all);
+    stored_rows_find(h, &all);
 
     for (size_t i = 0; i < all.rows_n; i++) {
         const struct stored_row *s = &all.rows[i];
@@ -104,7 +104,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
                      "%llu rows are unchanged since they were stored",
                      (unsigned long long)compared);
     }
-    stored_free(&all);
+    stored_rows_free(&all);
 }
 
 /* Whether, at the end of the run, the logger had recovered its peer's rows and not changed state

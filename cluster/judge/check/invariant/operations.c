@@ -1,7 +1,7 @@
 #include "cluster/judge/check/invariant/operations.h"
 
-#include "cluster/judge/check/history/claims.h"
 #include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -76,7 +76,7 @@ static bool is_answer(const struct history *h, const struct event *e)
     const struct proc_id node = at_device ? e->peer : e->proc;
     const int64_t until_us = at_device ? eras_left_us(h, node, e) : e->at.us;
     const struct history_claim *claim =
-        claims_numbered(h, e->device, node, event_register_counter(e), until_us);
+        island_claims_numbered(h, e->device, node, event_register_counter(e), until_us);
     return claim == NULL || !claim->provisional;
 }
 

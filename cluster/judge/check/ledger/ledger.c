@@ -5,9 +5,9 @@
 #include "cluster/judge/check/ledger/duplicates.h"
 #include "cluster/judge/check/ledger/expect_queue.h"
 #include "cluster/judge/check/ledger/match.h"
-#include "cluster/judge/check/ledger/missed.h"
-#include "cluster/judge/check/ledger/stored.h"
-#include "cluster/judge/check/ledger/tracked.h"
+#include "cluster/judge/check/ledger/missed_legs.h"
+#include "cluster/judge/check/ledger/stored_rows.h"
+#include "cluster/judge/check/ledger/tracked_legs.h"
 #include "cluster/judge/check/ledger/truncated.h"
 
 #include "cluster/judge/check/history/tolerance.h"
@@ -398,13 +398,13 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
 }
 
 /* Whether a logger stored a call record of this entry that is now missing from its database. */
-static bool is_gone(const struct history *h, const struct stored *stored,
+static bool is_gone(const struct history *h, const struct stored_rows *stored,
                     const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     struct device_id device = device_of(h, entry);
-    return stored->gone_n > 0 &&
-           (stored_lost(stored, leg->call, device) || stored_lost(stored, leg->moved_from, device));
+    return stored->gone_n > 0 && (stored_rows_lost(stored, leg->call, device) ||
+                                  stored_rows_lost(stored, leg->moved_from, device));
 }
 
 /* Whether the entry belongs to the part of the run that is judged. The leg of a call record may
@@ -417,7 +417,7 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
 
     const struct history_row *row = &h->rows[entry->rows[0]];
     return history_covers_call(h, row->call, row->at_us) &&
-           !history_is_trimmed(h, tracked_earliest_us(h, row));
+           !history_is_trimmed(h, tracked_legs_earliest_us(h, row));
 }
 
 /* Whether this part has a record of a call that was up at its cut. The part before may have ended
@@ -435,9 +435,9 @@ static bool has_late_row(const struct history *h, const struct ledger_entry *ent
 
 /* What the events show about the records, apart from the fleet's log. */
 struct evidence {
-    struct stored stored;
+    struct stored_rows stored;
     struct custody custody;
-    struct tracked tracked;
+    struct tracked_legs tracked;
     bool *repeats; /* duplicates_find */
 };
 
@@ -460,7 +460,7 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
         return LEDGER_LOST;
     }
     if (entry->leg != UINT32_MAX && !entry->at_route_point &&
-        missed_by_pair(h, &h->legs[entry->leg], entry->pair)) {
+        missed_legs_by_pair(h, &h->legs[entry->leg], entry->pair)) {
         return LEDGER_LOST;
     }
     if (has_row(entry, e->repeats)) {
@@ -481,7 +481,7 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
 static bool evidence_decides(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    if (!missed_would_show(h, leg, entry->pair)) {
+    if (!missed_legs_would_show(h, leg, entry->pair)) {
         return false;
     }
 
@@ -604,10 +604,10 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
 static void judge_all(const struct history *h, struct ledger *l)
 {
     struct evidence e = {.repeats = duplicates_find(h)};
-    stored_find(h, &e.stored);
+    stored_rows_find(h, &e.stored);
     custody_find(h, &e.custody);
     l->awaited = e.custody.awaited;
-    tracked_find(h, &e.tracked);
+    tracked_legs_find(h, &e.tracked);
 
     /* Each row, and each missing record, may need an entry of its own. */
     const size_t lost_n = e.custody.lost_n + e.tracked.unwritten_n;
@@ -623,9 +623,9 @@ static void judge_all(const struct history *h, struct ledger *l)
 
     free(lost);
     free(e.repeats);
-    stored_free(&e.stored);
+    stored_rows_free(&e.stored);
     custody_free(&e.custody);
-    tracked_free(&e.tracked);
+    tracked_legs_free(&e.tracked);
 }
 
 static const char *why_inconclusive(const struct history *h)

@@ -11,8 +11,8 @@
  *   unseen       no record, rightly: no PG side was active during the leg, or every side that
  *                tracked it died
  *   lost         fewer records than required, or none without a fault that explains it; or a
- *                PG side missed the leg (missed.h), tracked it and wrote no record (tracked.h), or
- *                wrote one that no logger has (custody.h)
+ *                PG side missed the leg (missed_legs.h), tracked it and wrote no record
+ *                (tracked_legs.h), or wrote one that no logger has (custody.h)
  *   duplicate    more records than allowed or owed, or the same record twice (duplicates.h)
  *   unexplained  records of the wrong kind, a record that belongs to no leg, one that was not
  *                stored as it was written, or one that was cut without a cause (truncated.h)

@@ -1,4 +1,4 @@
-#include "cluster/judge/check/ledger/missed.h"
+#include "cluster/judge/check/ledger/missed_legs.h"
 
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -135,7 +135,7 @@ static bool missed_by_side(const struct history *h, const struct history_leg *le
     return false;
 }
 
-bool missed_by_pair(const struct history *h, const struct history_leg *leg, uint32_t pair)
+bool missed_legs_by_pair(const struct history *h, const struct history_leg *leg, uint32_t pair)
 {
     if (!history_covers_leg(h, leg)) {
         return false;
@@ -165,7 +165,7 @@ static bool pair_logs_legs(const struct history *h, uint32_t pair, int64_t at)
     return last != NULL && logs_legs(h, last);
 }
 
-bool missed_would_show(const struct history *h, const struct history_leg *leg, uint32_t pair)
+bool missed_legs_would_show(const struct history *h, const struct history_leg *leg, uint32_t pair)
 {
     return pair_logs_legs(h, pair, leg->begin_us) && pair_logs_legs(h, pair, leg->end_us);
 }

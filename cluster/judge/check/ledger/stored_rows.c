@@ -1,4 +1,4 @@
-#include "cluster/judge/check/ledger/stored.h"
+#include "cluster/judge/check/ledger/stored_rows.h"
 
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -147,7 +147,8 @@ static bool outlived_its_disk(const struct history *h, const struct place *sorte
     return false;
 }
 
-static void find_rows(const struct history *h, struct place *places, size_t n, struct stored *s)
+static void find_rows(const struct history *h, struct place *places, size_t n,
+                      struct stored_rows *s)
 {
     const bool pair = has_two_loggers(h);
     for (size_t i = 0; i < n; i++) {
@@ -202,13 +203,13 @@ static int by_number(const void *a, const void *b)
     return compare(event_tcd_stored_recovery_key(x), event_tcd_stored_recovery_key(y));
 }
 
-void stored_find(const struct history *h, struct stored *ret_stored)
+void stored_rows_find(const struct history *h, struct stored_rows *ret_stored)
 {
-    struct stored *s = ret_stored;
+    struct stored_rows *s = ret_stored;
     size_t events_n = 0;
     size_t n = max(h->rows_all_n, h->rows_n);
 
-    *s = (struct stored){.rows = NULL};
+    *s = (struct stored_rows){.rows = NULL};
     for (size_t i = 0; i < h->events_n; i++) {
         events_n += h->events[i].kind == EVENT_TCD_STORED;
     }
@@ -237,13 +238,14 @@ void stored_find(const struct history *h, struct stored *ret_stored)
     }
 }
 
-void stored_free(struct stored *stored)
+void stored_rows_free(struct stored_rows *stored)
 {
     free(stored->rows);
-    *stored = (struct stored){.rows = NULL};
+    *stored = (struct stored_rows){.rows = NULL};
 }
 
-bool stored_lost(const struct stored *stored, struct call_id call, struct device_id device)
+bool stored_rows_lost(const struct stored_rows *stored, struct call_id call,
+                      struct device_id device)
 {
     size_t low = 0;
     size_t high = stored->gone_n;

@@ -1,4 +1,4 @@
-#include "cluster/judge/check/ledger/tracked.h"
+#include "cluster/judge/check/ledger/tracked_legs.h"
 
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/outages.h"
@@ -514,7 +514,7 @@ static bool is_leg_logged(const struct history *h, const struct history_row *row
     return false;
 }
 
-int64_t tracked_earliest_us(const struct history *h, const struct history_row *row)
+int64_t tracked_legs_earliest_us(const struct history *h, const struct history_row *row)
 {
     /* A side that wakes ends its legs as of the time at which it stopped. */
     int64_t end = row->at_us;
@@ -532,7 +532,7 @@ int64_t tracked_earliest_us(const struct history *h, const struct history_row *r
 /* Whether a side of the pair may have tracked the row's leg, and lost that event by its death. */
 static bool may_be_unlogged(const struct history *h, const struct history_row *row)
 {
-    const int64_t from = tracked_earliest_us(h, row);
+    const int64_t from = tracked_legs_earliest_us(h, row);
     if (history_is_trimmed(h, from)) {
         return true;
     }
@@ -558,13 +558,13 @@ static bool is_unowed(const struct history *h, const struct marks *opened,
     return (h->exact || logs_legs(opened, &mark)) && !may_be_unlogged(h, row);
 }
 
-void tracked_find(const struct history *h, struct tracked *ret_tracked)
+void tracked_legs_find(const struct history *h, struct tracked_legs *ret_tracked)
 {
-    struct tracked *t = ret_tracked;
+    struct tracked_legs *t = ret_tracked;
     struct marks opened, closed;
     collect(h, &opened, &closed);
-    *t = (struct tracked){.unwritten = memory_new(opened.n + 1, sizeof t->unwritten[0]),
-                          .unowed = memory_new(h->rows_n + 1, sizeof t->unowed[0])};
+    *t = (struct tracked_legs){.unwritten = memory_new(opened.n + 1, sizeof t->unwritten[0]),
+                               .unowed = memory_new(h->rows_n + 1, sizeof t->unowed[0])};
 
     for (const struct mark *leg = opened.at; leg < opened.at + opened.n; leg++) {
         if (history_covers(h, leg->event->at.us) && !is_closed(&closed, leg) &&
@@ -580,9 +580,9 @@ void tracked_find(const struct history *h, struct tracked *ret_tracked)
     free(closed.at);
 }
 
-void tracked_free(struct tracked *tracked)
+void tracked_legs_free(struct tracked_legs *tracked)
 {
     free(tracked->unwritten);
     free(tracked->unowed);
-    *tracked = (struct tracked){.unwritten = NULL};
+    *tracked = (struct tracked_legs){.unwritten = NULL};
 }

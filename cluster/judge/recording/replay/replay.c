@@ -1,6 +1,6 @@
 #include "cluster/judge/recording/replay/replay.h"
 
-#include "cluster/judge/check/history/claims.h"
+#include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/figures/site_service.h"
 #include "cluster/judge/recording/replay/replay_legs.h"
 #include "cluster/judge/recording/replay/replay_registry.h"
@@ -357,7 +357,7 @@ static const struct history_claim *claim_seen(const struct replay *r, struct pro
     for (uint32_t i = 0; i < span.n; i++) {
         const struct history_claim *c = &h->claims[span.first + i];
         if (c->from <= r->at_us && r->at_us < c->until &&
-            !claims_apart(h, node, c->node, r->at_us, r->at_us) &&
+            !island_claims_apart(h, node, c->node, r->at_us, r->at_us) &&
             (best == NULL || c->counter > best->counter)) {
             best = c;
         }
