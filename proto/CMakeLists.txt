@@ -22,7 +22,7 @@ rehome_library(proto PURE
     PROTO frame.proto ${links}
     USES base)
 
-# A build that takes the part of the next version of the protocol: tests/packages upgrades to it.
+# A build that takes the part of the next version of the protocol: tests/machines/packages upgrades to it.
 if(REHOME_NEXT_WIRE)
     set_source_files_properties(codec.c PROPERTIES COMPILE_DEFINITIONS REHOME_NEXT_WIRE)
 endif()

@@ -18,4 +18,4 @@ endforeach()
 
 add_subdirectory(unit)
 add_subdirectory(fuzz)
-add_subdirectory(hostile)
+add_subdirectory(command/hostile)

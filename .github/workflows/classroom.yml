@@ -25,7 +25,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: tests/web/course --check
+      - run: tests/system/browser/course --check
       - run: install -D -m 644 docs/classroom.html _site/index.html
       - uses: actions/upload-pages-artifact@v5
       - id: deploy

@@ -50,10 +50,10 @@ rehome_program(rehome SOURCES main.c USES command)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/control)
 file(CREATE_LINK ../command/rehome ${PROJECT_BINARY_DIR}/cluster/control/rehome SYMBOLIC)
 
-# The command once more, with probe calls in every simulation (tests/truth). Only its test builds it.
+# The command once more, with probe calls in every simulation (tests/sim/truth). Only its test builds it.
 # The sources of an image or a package have no tests.
-if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
-    add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/truth/probe_calls.c)
+if(EXISTS ${PROJECT_SOURCE_DIR}/tests/sim/truth)
+    add_executable(rehome-probed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/sim/truth/probe_calls.c)
     rehome_compile(rehome-probed)
     target_link_libraries(rehome-probed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>)
     rehome_link(rehome-probed USES command)
@@ -62,13 +62,13 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/truth)
         target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
     endforeach()
 
-    # The simulation's SIP phones on real sockets, for tests/chaos/sip and tests/soak/run.
-    add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/chaos/sip_phones.c)
+    # The simulation's SIP phones on real sockets, for tests/system/chaos/sip and tests/system/soak/run.
+    add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/system/chaos/sip_phones.c)
     rehome_compile(sip-phones)
     rehome_link(sip-phones USES base proto config runtime sim PACKAGES uv)
 
-    # A week in virtual time, for tests/soak/week.
-    set(soak ${PROJECT_SOURCE_DIR}/tests/soak)
+    # A week in virtual time, for tests/system/soak/week.
+    set(soak ${PROJECT_SOURCE_DIR}/tests/system/soak)
     add_executable(week EXCLUDE_FROM_ALL ${soak}/week.c ${soak}/week_gauges.c ${soak}/week_limits.c)
     rehome_compile(week)
     rehome_link(week USES random)

@@ -212,11 +212,7 @@ function(rehome_fixture name)
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
 endfunction()
 
-# The folders of tests/unit, which are named after those of the product.
-set(REHOME_TEST_FOLDERS
-    base check config control database edge fault figures hub live main page process proto recording registry replica role
-    runtime shell sim station)
-
+# Builds tests/unit/FOLDER/test_NAME.c, where FOLDER is the one that calls this.
 # One binary per module, each of its tests in a process of its own: the names are read from the source,
 # and the binary runs the one that its argument names (tests/unit/unit.h).
 function(rehome_test name)
@@ -228,9 +224,8 @@ function(rehome_test name)
     if(NOT arg_TIMEOUT)
         set(arg_TIMEOUT 30)
     endif()
-    unset(source)
-    find_file(source test_${name}.c PATHS ${PROJECT_SOURCE_DIR}/tests/unit PATH_SUFFIXES ${REHOME_TEST_FOLDERS}
-              NO_DEFAULT_PATH NO_CMAKE_FIND_ROOT_PATH NO_CACHE REQUIRED)
+    file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
+    set(source ${PROJECT_SOURCE_DIR}/tests/unit/${folder}/test_${name}.c)
     set(target test_${name})
     set(REHOME_OPTIMISE -O1)
     add_executable(${target} ${source} $<TARGET_OBJECTS:unit_main> ${arg_SOURCES})

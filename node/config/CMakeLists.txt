@@ -24,6 +24,3 @@ rehome_library(config
 rehome_test(csv_table USES config)
 rehome_test(topology_file USES config base PACKAGES cyaml yaml)
 rehome_test(topology_rows USES config base PACKAGES cyaml yaml)
-
-rehome_test(ged188_devices USES ged188 config PACKAGES cyaml yaml)
-rehome_test(ged188_server USES ged188 config PACKAGES cyaml yaml)

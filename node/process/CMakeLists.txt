@@ -50,10 +50,4 @@ rehome_library(node PURE
 rehome_test(cti_mesh USES callmanager ctimanager)
 
 rehome_test(fleet_order USES process_icm process_pg fleet callmanager ctimanager
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/process/office.c)
-
-# The SIP edge with the real CallManager.
-foreach(test IN ITEMS sip_agent sip_call sip_call_codecs sip_call_consult sip_call_failover sip_call_flow sip_call_media sip_call_rules
-        sip_trunk)
-    rehome_test(${test} USES base proto registry callmanager sip sip_call_fixture)
-endforeach()
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/process/office.c)

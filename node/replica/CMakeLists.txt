@@ -19,3 +19,16 @@ rehome_library(replica PURE
         replica_watch.c
     USES proto registry
     PACKAGES raft)
+
+# These run a real cluster in one loop.
+rehome_test(replica USES runtime_raft runtime raft_cluster TIMEOUT 60)
+rehome_test(member USES runtime_raft runtime raft_cluster TIMEOUT 60)
+rehome_test(replica_log USES runtime_raft runtime raft_cluster TIMEOUT 60)
+
+# These run a cluster in virtual time.
+rehome_test(replica_seam USES sim replica sim_cluster)
+rehome_test(replica_members USES sim replica sim_cluster)
+rehome_test(replica_election USES sim replica sim_cluster)
+rehome_test(replica_patience USES sim replica sim_cluster)
+rehome_test(replica_rejoin USES sim replica sim_cluster)
+rehome_test(replica_votes USES sim replica sim_cluster)

@@ -70,15 +70,12 @@ rehome_library(runtime
 
 rehome_test(sip_secrets USES runtime config PACKAGES cyaml yaml)
 
-# These run a real cluster in one loop; so do the tests of the replica and the member.
+# These run a real cluster in one loop.
 rehome_test(raft_disk USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_greeting USES runtime_raft runtime)
 rehome_test(raft_install USES runtime_raft runtime TIMEOUT 60)
 rehome_test(raft_tcp USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_watch USES runtime_raft runtime TIMEOUT 60)
-rehome_test(replica USES runtime_raft runtime raft_cluster TIMEOUT 60)
-rehome_test(member USES runtime_raft runtime raft_cluster TIMEOUT 60)
-rehome_test(replica_log USES runtime_raft runtime raft_cluster TIMEOUT 60)
 
 rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)

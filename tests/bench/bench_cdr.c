@@ -1,5 +1,6 @@
-/* bench_cdr PATH [AGENTS]: reads the call records that tests/site/cdrs.py wrote. It prints the busy
- * hour as that script does, so the two lines must be equal, and the time and memory on stderr. */
+/* bench_cdr PATH [AGENTS]: reads the call records that tests/data/exports/cdrs.py wrote. It prints
+ * the busy hour as that script does, so the two lines must be equal, and the time and memory on
+ * stderr. */
 #include "cluster/site/cdr.h"
 #include "cluster/terminal/outcome.h"
 

@@ -44,12 +44,12 @@ setup_file() {
 
 setup() {
     cd "$BATS_TEST_DIRNAME/../.."
-    source tests/vagrant/tinyproxy.bash
+    source tests/machines/vagrant/tinyproxy.bash
     unset {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY REHOME_MIRROR
     root=$BATS_TEST_TMPDIR/root bin=$BATS_TEST_TMPDIR/bin
 
     cp -r "$served" "$BATS_TEST_TMPDIR/served"
-    tests/vagrant/archive.py "$BATS_TEST_TMPDIR/served" "$BATS_TEST_TMPDIR" 3>&- &
+    tests/machines/vagrant/archive.py "$BATS_TEST_TMPDIR/served" "$BATS_TEST_TMPDIR" 3>&- &
     server=$!
     (source tests/stages.bash && until_true 30 test -e "$BATS_TEST_TMPDIR/port")
     port=$(<"$BATS_TEST_TMPDIR/port")

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # The box that `vagrant up` makes from a disk image. The images are small and boot nothing, and a mirror on the loopback serves
-# them. tests/vagrant/run boots machines from such a box.
+# them. tests/machines/vagrant/run boots machines from such a box.
 
 # bats file_tags=no-program
 bats_require_minimum_version 1.5.0
@@ -37,7 +37,7 @@ setup() {
     list_sums "$published"
 
     touch "$mirror/requests"
-    tests/vagrant/mirror.py "$published" "$mirror" 2>/dev/null 3>&- &
+    tests/machines/vagrant/mirror.py "$published" "$mirror" 2>/dev/null 3>&- &
     server=$!
     await test -e "$mirror/address"
     REHOME_BOX_URL=$(cat "$mirror/address")
@@ -54,7 +54,7 @@ await() {
 }
 
 # make_box PROVIDER: the step of `vagrant up` alone, which spares the seconds that Vagrant takes to start.
-make_box() { ruby tests/vagrant/make-box.rb "$1"; }
+make_box() { ruby tests/machines/vagrant/make-box.rb "$1"; }
 
 box() { echo "$VAGRANT_HOME"/boxes/rehome-debian-13-"$VAGRANT_HOST_ARCHITECTURE"/*/"$1"; }
 no_box() { [ -z "$(find "$VAGRANT_HOME/boxes" -type f)" ]; }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# The disk budget on real processes, and `rehome runs`. tests/unit/control/test_trim.c tries many more cuts in virtual time, and
-# tests/soak/run watches a cluster for hours.
+# The disk budget on real processes, and `rehome runs`. tests/unit/cluster/chaos/verdict/test_trim.c tries many more cuts in virtual time, and
+# tests/system/soak/run watches a cluster for hours.
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # rehome chaos: the faults that it draws and injects, the files that it leaves, and its reports for CI. The long
-# campaign is tests/chaos/campaign.
+# campaign is tests/system/chaos/campaign.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -195,7 +195,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
 }
 
 @test "a campaign that was stored in the first file format resumes" {
-    cp -r "$BATS_TEST_DIRNAME/../chaos/stopped" .
+    cp -r "$BATS_TEST_DIRNAME/../system/chaos/stopped" .
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --faults crash,hang --seeds 1..2 --report stopped --json
     is '.passed == 2 and .faults == 4'
     [ "$stderr" = "seed 2: pass" ]
@@ -255,7 +255,7 @@ history_is_sound() {
 }
 
 @test "the exported history of a trimmed run is sound too" {
-    tar -xJf "$BATS_TEST_DIRNAME/../released/trimmed-1.tar.xz"
+    tar -xJf "$BATS_TEST_DIRNAME/../compat/trimmed-1.tar.xz"
     "$REHOME" check ./runs/latest --export-history >history.edn
     history_is_sound
 }

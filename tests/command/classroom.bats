@@ -109,14 +109,14 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
 
 # bats test_tags=no-program,docs
 @test "the file of the course is as new as the lessons and the page, and has at most 3 MB" {
-    tests/web/course --check
+    tests/system/browser/course --check
     [ "$(stat -c %s docs/classroom.html)" -le 3000000 ]
 
     mkdir "$folder"
-    cp -r --parents tests/web/course docs/classroom.html deploy/{lessons,topologies} cluster/web/live/live.js "$folder"
-    "$folder/tests/web/course" --check
+    cp -r --parents tests/system/browser/course docs/classroom.html deploy/{lessons,topologies} cluster/web/live/live.js "$folder"
+    "$folder/tests/system/browser/course" --check
     echo '# changed' >>"$folder/deploy/lessons/election.yaml"
-    run -1 "$folder/tests/web/course" --check
+    run -1 "$folder/tests/system/browser/course" --check
 }
 
 # bats test_tags=computes
@@ -129,10 +129,10 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
 
 # bats test_tags=computes
 @test "sessions of random actions keep their past, stay safe, and are saved as files with the same digest" {
-    tests/classroom/random_user.py "$REHOME" 1..12
-    tests/classroom/random_user.py "$REHOME" 1..2 small --scenario subscriber-fails
-    tests/classroom/random_user.py "$sanitized" 13..14
-    tests/classroom/random_user.py "$sanitized" 15..16 --scenario figure-8-bug
+    tests/command/classroom/random_user.py "$REHOME" 1..12
+    tests/command/classroom/random_user.py "$REHOME" 1..2 small --scenario subscriber-fails
+    tests/command/classroom/random_user.py "$sanitized" 13..14
+    tests/command/classroom/random_user.py "$sanitized" 15..16 --scenario figure-8-bug
 }
 
 # bats test_tags=computes
@@ -193,12 +193,12 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
 
 # bats test_tags=computes
 @test "a replay of a minute takes at most 2 MB, and a longer run needs a window" {
-    printf '%s\n' 'name: mine' 'title: Mine' 'topology: tests/sites/nine.yaml' 'seed: 1' 'exact: true' 'raft_trace: true' 'actions:' \
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: tests/data/topologies/nine.yaml' 'seed: 1' 'exact: true' 'raft_trace: true' 'actions:' \
         '  - {at: 20s, step: break, target: leader}' '  - {at: 30s, step: heal}' '  - {at: 60s, step: end}' >"$file"
     "$REHOME" sim --scenario "$file" --report "$folder" --quiet
     [ "$(stat -c %s "$("$REHOME" report "$folder" --replay)")" -le 2000000 ]
 
-    sed -i 's/at: 60s/at: 301s/; s|tests/sites/nine.yaml|classroom|' "$file"
+    sed -i 's/at: 60s/at: 301s/; s|tests/data/topologies/nine.yaml|classroom|' "$file"
     "$REHOME" sim --scenario "$file" --report "$folder" --quiet
     run -64 "$REHOME" report "$folder" --replay
     [[ "$output" == *"at most 5 minutes"*"--fault 1"* ]]

@@ -120,7 +120,7 @@ sip_run() {
     cat >"$here/mine.yaml" <<'EOF'
 name: mine
 title: Two restarts
-topology: tests/transcripts/failover.yaml
+topology: tests/command/transcripts/failover.yaml
 faults:
   - {at: 40s, for: 1s, fault: crash, target: sub1}
   - {at: 45s, for: 1s, fault: service_crash, target: sub1, service: callmanager}

@@ -8,7 +8,7 @@ load helper
 
 setup() {
     rehome_find
-    sound=tests/impact/two-places.yaml
+    sound=tests/sim/impact/two-places.yaml
     site=$BATS_TEST_TMPDIR/site.yaml
     json=$BATS_TEST_TMPDIR/impact.json
     unplaced='s/, place: (East|West)//'
@@ -24,13 +24,13 @@ figures() { holds ".losses[0].figures | map_values(.max) | $1"; }
 sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class=appendix>.*//'; }
 
 @test "on random sites, words match figures, losses stay within reach, and remedies help" {
-    python3 -B tests/impact/properties.py 1..9
+    python3 -B tests/sim/impact/properties.py 1..9
 }
 
 # bats test_tags=long
 @test "the same holds for many more sites, and with Cisco's timers" {
-    python3 -B tests/impact/properties.py 10..60
-    python3 -B tests/impact/properties.py 61..66 --profile srnd
+    python3 -B tests/sim/impact/properties.py 10..60
+    python3 -B tests/sim/impact/properties.py 61..66 --profile srnd
 }
 
 @test "agents who are all busy after a PG switch are no routing pause, and the overload is named" {
@@ -66,7 +66,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
 }
 
 @test "a cut that interrupts nobody is named by the calls that it drops" {
-    cp tests/published/designs/local-agents.yaml "$site"
+    cp tests/sim/published/designs/local-agents.yaml "$site"
     impact --profile srnd --loss wan:South
     holds '.losses[0].summary | test("drops [0-9]+ calls, and splits the controller") and (test(" 0 s") | not)'
 }

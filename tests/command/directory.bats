@@ -6,7 +6,7 @@ load helper
 
 setup() {
     rehome_find
-    site=tests/unit/config/topology/full-names.yaml
+    site=tests/unit/node/config/topology/full-names.yaml
     domain=voice.emea.corporate-holdings-international.example.com
 }
 

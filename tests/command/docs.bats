@@ -116,7 +116,7 @@ page() {
 }
 
 @test "the commands in the sentences about faults and Vagrant exist" {
-    # The transcripts of these pages run in the long test above, and in tests/vagrant/containers. The copies have none.
+    # The transcripts of these pages run in the long test above, and in tests/machines/vagrant/containers. The copies have none.
     for name in reference/faults vagrant; do
         sed -E 's/^```(console|sh)$/```text/' "docs/$name.md" >"$BATS_TEST_TMPDIR/${name##*/}.md"
     done

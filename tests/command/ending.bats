@@ -247,7 +247,7 @@ END
     # Without a fall-back, HOME-1 has no case even if all phones end at home.
     lesson=$PWD/lesson.yaml
     { cat "$BATS_TEST_DIRNAME/../../deploy/topologies/classroom.yaml" && echo 'policies: {fallback: manual}'; } >site.yaml
-    sed "s|^topology: .*|topology: $PWD/site.yaml|" "$BATS_TEST_DIRNAME/../classroom/election-1.0.0.yaml" >"$lesson"
+    sed "s|^topology: .*|topology: $PWD/site.yaml|" "$BATS_TEST_DIRNAME/classroom/election-1.0.0.yaml" >"$lesson"
     "$REHOME" sim --scenario "$lesson" --print | grep -v '^lesson:' >plain.yaml
     echo 'actions: [{step: end, at: 4s}]' >>plain.yaml
     "$REHOME" sim --scenario plain.yaml --json | jq_true '.verdict == "inconclusive"'

@@ -123,7 +123,7 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
 
 @test "a gateway that is moved to another place gets CVP servers of its own" {
     sed -E '/name: gw[1-4]/s/fleet: [a-z]+/fleet: edge, cvp: [cvp1, cvp2]/; s/^fleets:/fleets:\n  - {name: edge, host: 49, place: East}/' \
-        tests/impact/two-places.yaml >"$site"
+        tests/sim/impact/two-places.yaml >"$site"
     impact "$site"
     holds '.findings | map(.kind) == ["gateways_in_one_place"] and (.[0].lines | test("cvp1-2"))'
 }

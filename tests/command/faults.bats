@@ -162,7 +162,7 @@ open_in_spine() {
 }
 
 @test "a node takes no more memory after its CallManager was restarted" {
-    "$REHOME" up --topology "$BATS_TEST_DIRNAME/../soak/site.yaml" --listen 0 --quiet
+    "$REHOME" up --topology "$BATS_TEST_DIRNAME/../system/soak/site.yaml" --listen 0 --quiet
     pid=$("$REHOME" status --json | jq '.nodes[] | select(.name == "sub1") | .pid')
     memory_kb() { awk '/^(RssAnon|VmSwap):/ { sum += $2 } END { print sum }' "/proc/$pid/status"; }
     before=$(memory_kb)

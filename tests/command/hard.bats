@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# rehome chaos --hard, and faults that are aimed at a moment. tests/chaos/measure measures which bugs they find.
+# rehome chaos --hard, and faults that are aimed at a moment. tests/system/chaos/measure measures which bugs they find.
 # shellcheck disable=SC2016,SC2154 # variables of jq; `run` sets stderr
 
 bats_require_minimum_version 1.5.0

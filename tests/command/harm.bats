@@ -31,7 +31,7 @@ type_in() {
 
 harm() {
     strace -o /dev/null true || skip "strace cannot trace here"
-    "$checkout/tests/harm/run.py" "$REHOME" "$@" --sample 1
+    "$checkout/tests/system/harm/run.py" "$REHOME" "$@" --sample 1
 }
 
 small_disk() {

@@ -30,13 +30,13 @@ rehome_daemons() {
 
 # For tests that attack a cluster: the program that does it, of the preset that has tests.
 hostile_find() {
-    HOSTILE="$(dirname "$REHOME")/../../../dev/tests/hostile/hostile"
+    HOSTILE="$(dirname "$REHOME")/../../../dev/tests/command/hostile/hostile"
     [ -x "$HOSTILE" ] || { echo "hostile is not built"; return 1; }
 }
 
 # eventually SECONDS COMMAND...: until it succeeds; fails with its last output if it never does. The pauses grow from
 # 50 to 400 ms, because each try starts programs, and a long wait should leave the processors to the cluster. The stub of
-# tests/stub/run never changes its answer, so there is one try with it.
+# tests/meta/stub/run never changes its answer, so there is one try with it.
 eventually() {
     local end=$((SECONDS + $1)) output pause=5
     shift

@@ -7,7 +7,7 @@ load helper
 
 setup() {
     rehome_find
-    sound=tests/impact/two-places.yaml
+    sound=tests/sim/impact/two-places.yaml
     site=$BATS_TEST_TMPDIR/site.yaml
     json=$BATS_TEST_TMPDIR/impact.json
 }
@@ -118,9 +118,9 @@ YAML
 
 # bats test_tags=computes
 @test "impact finds missing redundancy in a site, even where one flaw hides another" {
-    finds tests/impact/one-ctimanager.yaml "one_ctimanager"
-    finds tests/impact/second-subscriber.yaml "group_without_backup one_ctimanager"
-    finds tests/impact/one-server.yaml "group_without_backup pg_without_partner controller_without_partner"
+    finds tests/sim/impact/one-ctimanager.yaml "one_ctimanager"
+    finds tests/sim/impact/second-subscriber.yaml "group_without_backup one_ctimanager"
+    finds tests/sim/impact/one-server.yaml "group_without_backup pg_without_partner controller_without_partner"
 }
 
 # bats test_tags=long
@@ -154,11 +154,11 @@ YAML
 
 # bats test_tags=computes
 @test "impact handles a site of nine nodes, and does not report an isolated location as split brain" {
-    impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:Hull
+    impact tests/sim/impact/three-places.yaml --profile lab --seeds 1 --loss wan:Hull
     figure phones_stranded 0 0
     holds 'any(.losses[0].account[]; .text | test("Unified CM goes on as an island"))'
     holds 'all(.losses[0].account[]; .text | test("Split brain") | not)'
-    impact tests/impact/three-places.yaml --profile lab --seeds 1 --loss wan:York
+    impact tests/sim/impact/three-places.yaml --profile lab --seeds 1 --loss wan:York
     holds 'any(.losses[0].account[]; .text | test("Split brain"))'
 }
 
@@ -213,7 +213,7 @@ YAML
 
 # bats test_tags=computes
 @test "losses with the same description share one card on the page" {
-    impact tests/impact/one-ctimanager.yaml --profile lab --quick
+    impact tests/sim/impact/one-ctimanager.yaml --profile lab --quick
     page=$(jq -r .page "$json")
     grep -Eq '^<article class=e0>.*<b id=l[0-9]+>pub</b>.*<b id=l[0-9]+>the network of pub</b>' "$page"
     [ -z "$(grep '^<article' "$page" | sed -E 's|<b id=.*</b> ([a-z])|\1|; s|<figure>.*||' | sort | uniq -d)" ]
@@ -304,7 +304,7 @@ YAML
 
 # bats test_tags=computes
 @test "impact --against prints two designs side by side within 80 columns" {
-    run -0 --separate-stderr "$REHOME" impact tests/impact/one-server.yaml --against tests/impact/one-ctimanager.yaml --profile lab --quick
+    run -0 --separate-stderr "$REHOME" impact tests/sim/impact/one-server.yaml --against tests/sim/impact/one-ctimanager.yaml --profile lab --quick
     grep -Eq '^pga +outage +[0-9.]+ s pause$' <<<"$output"
     grep -Eq '^sub2 +not in this design +outage$' <<<"$output"
     [ "$(grep -v '^page\|^mended' <<<"$output" | wc -L)" -le 80 ]
@@ -334,7 +334,7 @@ YAML
 
 # bats test_tags=computes
 @test "a redirected study reports each loss on stderr before the round ends, and keeps stdout for the result" {
-    run -0 --separate-stderr "$REHOME" impact tests/impact/one-ctimanager.yaml --profile lab --quick --json --jobs 1
+    run -0 --separate-stderr "$REHOME" impact tests/sim/impact/one-ctimanager.yaml --profile lab --quick --json --jobs 1
     [[ "${stderr_lines[0]}" == *" s  pub: no effect" ]]
     [[ "${stderr%%seed 1:*}" == *" s  sub2: outage"* ]]
     [ "$(grep -c ' s  sub2: ' <<<"$stderr")" = 1 ]
@@ -343,7 +343,7 @@ YAML
 
 # bats test_tags=computes
 @test "a loss that mirrors another is not played, and has the names of its own servers and groups" {
-    impact tests/impact/twin-cells.yaml --profile lab --quick
+    impact tests/sim/impact/twin-cells.yaml --profile lab --quick
     holds '[.losses[] | select(.kind == "server") | [.loss, .mirrors] | select(.[1])] ==
         [["sub2b", "sub1b"], ["sub2a", "sub1a"], ["pg2a", "pg1a"], ["pg2b", "pg1b"]]'
     holds '[.losses[] | select(.loss | test("^sub[12]a$")) | .figures] | .[0] == .[1]'
@@ -352,7 +352,7 @@ YAML
 
     counts='.losses[] | select(.loss == "sub2a") | [.effect, .phones_move_to, .figures.agents_hit, .figures.numbers_hit]'
     mirrored=$(jq -c "$counts" "$json")
-    impact tests/impact/twin-cells.yaml --profile lab --quick --loss sub2a
+    impact tests/sim/impact/twin-cells.yaml --profile lab --quick --loss sub2a
     holds '.losses[0].mirrors == null'
     [ "$(jq -c "$counts" "$json")" = "$mirrored" ]
 }
@@ -361,7 +361,7 @@ YAML
 @test "one difference between two cells is enough to play the losses of both" {
     for change in '/first: 2001/s/12/13/' '/first: 201,/s/sales/repairs/' '/gw2/s/10/11/' '/name: two/s/sub2a, sub2b/sub2b, sub2a/' \
         '/name: sub2b/s/}/, capacity: 99}/' '/8002/s/two/one/'; do
-        sed "$change" tests/impact/twin-cells.yaml >"$site"
+        sed "$change" tests/sim/impact/twin-cells.yaml >"$site"
         impact "$site" --profile lab --quick
         holds 'all(.losses[]; .mirrors == null)'
     done
@@ -398,21 +398,21 @@ YAML
 # bats test_tags=long
 @test "the large example sites have no finding, and their pages stay within 300 KiB" {
     for name in three-places large; do
-        impact "tests/impact/$name.yaml" --quick
+        impact "tests/sim/impact/$name.yaml" --quick
         holds '.findings == []'
         [ "$(wc -c <"$(jq -r .page "$json")")" -le $((300 * 1024)) ]
     done
 }
 
 @test "--last says what a study was computed for, and whether by another build; a new study leaves no old file" {
-    impact tests/impact/one-server.yaml --quick --profile lab
-    run -0 --separate-stderr "$REHOME" impact tests/impact/one-server.yaml --last --json
+    impact tests/sim/impact/one-server.yaml --quick --profile lab
+    run -0 --separate-stderr "$REHOME" impact tests/sim/impact/one-server.yaml --last --json
     jq_true '.other_build == false' <<<"$output"
     [[ "$stderr" == *"--profile lab --how power"* && "$stderr" != *"another build"* ]]
 
     { cat "$REHOME" && echo; } >"$BATS_TEST_TMPDIR/rehome"
     chmod +x "$BATS_TEST_TMPDIR/rehome"
-    run -0 --separate-stderr "$BATS_TEST_TMPDIR/rehome" impact "$PWD/tests/impact/one-server.yaml" --last --json --quiet
+    run -0 --separate-stderr "$BATS_TEST_TMPDIR/rehome" impact "$PWD/tests/sim/impact/one-server.yaml" --last --json --quiet
     jq_true '.other_build' <<<"$output"
     [[ "$stderr" == *"another build"* ]]
 
@@ -473,7 +473,7 @@ YAML
 
 # bats test_tags=computes
 @test "the page says which seeds give the median, and does not promise that records recover" {
-    impact tests/impact/one-server.yaml --profile lab --seeds 2
+    impact tests/sim/impact/one-server.yaml --profile lab --seeds 2
     page_has 'Of 2 seeds, those with the worst effect give each median.'
     page_has 'harm, but nothing stays down'
 }

@@ -1,10 +1,10 @@
 #!/usr/bin/env bats
-# rehome topology import: from Unified CM's export to a topology. tests/unit/control/test_import.c has the rules for single rows.
+# rehome topology import: from Unified CM's export to a topology. tests/unit/cluster/site/test_import.c has the rules for single rows.
 
 bats_require_minimum_version 1.5.0
 load helper
 
-SECRET=Zq7secret # in every password and person's name that tests/site/export writes
+SECRET=Zq7secret # in every password and person's name that tests/data/exports/export writes
 
 setup() {
     rehome_find
@@ -18,7 +18,7 @@ teardown() {
     [ ! -d "$REHOME_HOME/clusters" ] || "$REHOME" down --destroy --no-report
 }
 
-generate() { "$root/tests/site/export" "$@" >"$BATS_TEST_TMPDIR/counts.json"; }
+generate() { "$root/tests/data/exports/export" "$@" >"$BATS_TEST_TMPDIR/counts.json"; }
 import() { "$REHOME" topology import "$@" </dev/null; }
 holds() { jq_true "$1" <<<"$output" >/dev/null || { echo "not so: $1"; echo "$output"; return 1; }; }
 

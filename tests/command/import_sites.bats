@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Imports of ordinary sites (tests/site/ordinary): the two questions, call records, and a second import into the same file.
+# Imports of ordinary sites (tests/data/exports/ordinary): the two questions, call records, and a second import into the same file.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -12,7 +12,7 @@ setup() {
 }
 
 # ordinary KIND [--flaw]: writes the folder `export`, and sets `answers`.
-ordinary() { read -ra answers < <("$root/tests/site/ordinary" "$1" export "${@:2}"); }
+ordinary() { read -ra answers < <("$root/tests/data/exports/ordinary" "$1" export "${@:2}"); }
 import() { "$REHOME" topology import export "$@" </dev/null; }
 holds() { jq_true "$1" <<<"$output" >/dev/null || { echo "not so: $1"; echo "$output"; return 1; }; }
 entries() { grep -E '^(trunk|gateway),' site-devices.csv | cut -d, -f2 | xargs; }
@@ -303,7 +303,7 @@ END
 }
 
 @test "the record of an import in format 1 is read" {
-    tar -xJf "$root/tests/released/import-1.tar.xz"
+    tar -xJf "$root/tests/compat/import-1.tar.xz"
     sed -i '/SEP00AB00004006/d' export/phone.csv
     run -0 --separate-stderr import --json
     holds '.phones == 11 and .guessed - ["places", "gateways"] == .guessed'
@@ -314,7 +314,7 @@ END
     model() { grep -E 'host: |^policies|^  [a-z_]+: ' "$1" | sed -E '/keepalive|fallback/d; s/\.voice\.example\.com//g; s/, guessed: \[.*\]//'; }
     for servers in cucm-pub,cucm-sub1 cucm-pub,cucm-sub1,cucm-sub2; do
         n=$(tr , '\n' <<<"$servers" | wc -l)
-        "$root/tests/site/export" export --servers "$n"
+        "$root/tests/data/exports/export" export --servers "$n"
         import -o "import$n.yaml" --ctimanagers cucm-sub1,cucm-sub1
         "$REHOME" topology new "new$n.yaml" --servers "$servers" --phones 40 --agents 10 --ctimanagers cucm-sub1,cucm-sub1 </dev/null
         diff <(model "import$n.yaml") <(model "new$n.yaml")

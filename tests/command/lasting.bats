@@ -1,10 +1,10 @@
 #!/usr/bin/env bats
-# The limits of tests/lasting/run.py.
+# The limits of tests/sim/lasting/run.py.
 # bats file_tags=no-program
 
 # problems POLICY FAULT WHO PAUSE CALLS: what is found if WHO had this pause, and so many of the usual 100 calls.
 problems() {
-    PYTHONPATH=$BATS_TEST_DIRNAME/../lasting python3 -B - "$@" <<'END'
+    PYTHONPATH=$BATS_TEST_DIRNAME/../sim/lasting python3 -B - "$@" <<'END'
 import sys
 from cases import Case, Fault, variant
 from run import Outcome, Service, problems_of
@@ -32,7 +32,7 @@ END
 
 @test "only a cut between two busy nodes of a site that spreads its devices may cost most calls" {
     share() {
-        PYTHONPATH=$BATS_TEST_DIRNAME/../lasting python3 -B - "$@" <<'END'
+        PYTHONPATH=$BATS_TEST_DIRNAME/../sim/lasting python3 -B - "$@" <<'END'
 import sys
 from cases import Case, Fault, supplied
 from run import least_share

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A verdict takes at most 256 MiB, however long the run is. tests/unit/control/test_pieces.c shows that it is the right verdict.
+# A verdict takes at most 256 MiB, however long the run is. tests/unit/cluster/chaos/random/test_pieces.c shows that it is the right verdict.
 
 bats_require_minimum_version 1.5.0
 load helper

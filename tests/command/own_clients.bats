@@ -13,10 +13,10 @@ teardown() {
     "$REHOME" down --destroy >/dev/null 2>&1 || true
 }
 
-# site AGENTS TALK RATE: the site of tests/chaos/cti.yaml with so many agents, who all work at desktop clients.
+# site AGENTS TALK RATE: the site of tests/system/chaos/cti.yaml with so many agents, who all work at desktop clients.
 site() {
     sed -e "s/count: [0-9]*\(.*\) # agents$/count: $1\1/" -e "s/talk: .*/talk: $2/" -e "s/agent_calls_per_second: .*/agent_calls_per_second: $3/" \
-        -e 's/hold_percent: .*/hold_percent: 0/' tests/chaos/cti.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+        -e 's/hold_percent: .*/hold_percent: 0/' tests/system/chaos/cti.yaml >"$BATS_TEST_TMPDIR/site.yaml"
     echo "$BATS_TEST_TMPDIR/site.yaml"
 }
 
@@ -41,7 +41,7 @@ heard() {
 }
 
 @test "chaos on real processes judges what the clients were told" {
-    "$REHOME" chaos --backend local --topology tests/chaos/cti.yaml --faults crash --seed 3 --duration 10s --json --quiet |
+    "$REHOME" chaos --backend local --topology tests/system/chaos/cti.yaml --faults crash --seed 3 --duration 10s --json --quiet |
         jq_true '.verdict == "pass" and any(.checks[]; .id == "CLI-1" and .verdict == "pass")'
 }
 

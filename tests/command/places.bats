@@ -21,7 +21,7 @@ figures() { holds ".losses[0].figures | map_values(.median) | $1"; }
 
 # bats test_tags=computes
 @test "the first sheet says of no loss that recovers that calls stop, and owns up to the loss of a whole network" {
-    impact tests/published/designs/remote-agents.yaml
+    impact tests/sim/published/designs/remote-agents.yaml
     holds '.findings == [] and any(.losses[]; .loss == "visible:North" and .figures.agents_stranded.median > 0)'
     page=$(jq -r .page "$json")
 

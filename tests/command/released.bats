@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# The interfaces and stored files of each release still work. tests/released has a folder for each release, which
-# tests/released/record generated from a build of that release.
+# The interfaces and stored files of each release still work. tests/compat has a folder for each release, which
+# tests/compat/record generated from a build of that release.
 # bats file_tags=main
 
 bats_require_minimum_version 1.5.0
@@ -9,8 +9,8 @@ load helper
 setup() {
     rehome_find
     rehome_daemons
-    source tests/released/face.bash
-    RELEASES=$(cd tests/released && printf '%s\n' */ | tr -d /)
+    source tests/compat/face.bash
+    RELEASES=$(cd tests/compat && printf '%s\n' */ | tr -d /)
     [ "$RELEASES" != "*" ]
 }
 
@@ -22,7 +22,7 @@ teardown() {
 unpack() {
     files=$BATS_TEST_TMPDIR/$1
     mkdir "$files"
-    tar -xJf "tests/released/$1/files.tar.xz" -C "$files"
+    tar -xJf "tests/compat/$1/files.tar.xz" -C "$files"
     export REHOME_HOME=$files/home
 }
 
@@ -32,7 +32,7 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 @test "every command, option and keyword of each release still exists" {
     face_options >"$BATS_TEST_TMPDIR/options"
     for release in $RELEASES; do
-        run lacks "tests/released/$release/options.txt" "$BATS_TEST_TMPDIR/options"
+        run lacks "tests/compat/$release/options.txt" "$BATS_TEST_TMPDIR/options"
         echo "$output"
         [ -z "$output" ]
     done
@@ -46,8 +46,8 @@ says_all() {
     # A frame has only the newest entries, so the forward is set again too.
     "$REHOME" forward 1005 1006 --quiet
     face_json >>"$BATS_TEST_TMPDIR/face"
-    cat tests/released/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
-    lacks <(cat tests/released/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
+    cat tests/compat/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
+    lacks <(cat tests/compat/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
 @test "every JSON value, HTTP route and metric of each release still exists with the same type" {
@@ -78,7 +78,7 @@ says_all() {
 
 @test "every JUnit name of each release still exists" {
     face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
-    cat tests/released/*/junit.txt >"$BATS_TEST_TMPDIR/released"
+    cat tests/compat/*/junit.txt >"$BATS_TEST_TMPDIR/released"
     grep -q HOME-1 "$BATS_TEST_TMPDIR/released"
 
     run lacks "$BATS_TEST_TMPDIR/released" "$BATS_TEST_TMPDIR/junit"
@@ -87,8 +87,8 @@ says_all() {
 }
 
 @test "the quick commands in the manual of each release keep their exit codes and JSON keys" {
-    for manual in tests/released/*/manual.jsonl; do
-        python3 -B tests/released/manual.py check "${manual%/*}"
+    for manual in tests/compat/*/manual.jsonl; do
+        python3 -B tests/compat/manual.py check "${manual%/*}"
     done
 }
 
@@ -97,12 +97,12 @@ says_all() {
     mkdir -p "$old/docs"
     printf '%s\n' '```yaml' '# site.yaml' "$(<deploy/topologies/small.yaml)" '```' \
         '```sh' './rehome up' './rehome topology check site.yaml' './rehome explain no_such_word # exit 64' '```' >"$old/README.md"
-    python3 -B tests/released/manual.py record "$old" "$old"
-    run -0 python3 -B tests/released/manual.py check "$old"
+    python3 -B tests/compat/manual.py record "$old" "$old"
+    run -0 python3 -B tests/compat/manual.py check "$old"
     [[ "$output" == *"2 commands, 0 broken" ]]
 
     sed -i 's/"exit": 64/"exit": 0/; s/"warnings"/"gone"/' "$old/manual.jsonl"
-    run -1 python3 -B tests/released/manual.py check "$old"
+    run -1 python3 -B tests/compat/manual.py check "$old"
     [[ "$output" == *"site.yaml --json: lacks gone"*"no_such_word: ends with 64, not 0"* ]]
 }
 
@@ -187,7 +187,7 @@ says_all() {
 
 @test "the stamps and the carried state of this format are read" {
     mkdir -p "$REHOME_HOME"
-    tar -xJf tests/released/carried-1.tar.xz -C "$REHOME_HOME"
+    tar -xJf tests/compat/carried-1.tar.xz -C "$REHOME_HOME"
     "$REHOME" up --topology "$REHOME_HOME/clusters/small/topology.yaml" --quiet
 
     [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
@@ -201,7 +201,7 @@ says_all() {
 
 @test "the carried state of a recovery and a backup of this format are read" {
     mkdir -p "$REHOME_HOME"
-    tar -xJf tests/released/era-1.tar.xz -C "$REHOME_HOME"
+    tar -xJf tests/compat/era-1.tar.xz -C "$REHOME_HOME"
     "$REHOME" up --topology "$REHOME_HOME/clusters/small/topology.yaml" --quiet
     [[ "$("$REHOME" forward 1005 1008 2>&1)" == *"forward 1005 1007"* ]]
 
@@ -211,7 +211,7 @@ says_all() {
 
 @test "a trimmed run and a trimmed cluster of this format are read" {
     mkdir -p "$REHOME_HOME"
-    tar -xJf tests/released/trimmed-1.tar.xz -C "$REHOME_HOME"
+    tar -xJf tests/compat/trimmed-1.tar.xz -C "$REHOME_HOME"
     [ "$(sqlite3 "$REHOME_HOME/runs/latest/run.db" 'PRAGMA user_version')" = 2 ]
 
     run -1 --separate-stderr "$REHOME" check latest --json
@@ -224,7 +224,7 @@ says_all() {
 
 @test "the SIP messages, the secrets and the CTI sessions of this format are read" {
     mkdir -p "$REHOME_HOME"
-    tar -xJf tests/released/edges-1.tar.xz -C "$REHOME_HOME"
+    tar -xJf tests/compat/edges-1.tar.xz -C "$REHOME_HOME"
 
     "$REHOME" pcap latest -o "$BATS_TEST_TMPDIR/run.pcap"
     cmp "$REHOME_HOME/sip.pcap" "$BATS_TEST_TMPDIR/run.pcap"

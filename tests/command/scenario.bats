@@ -332,7 +332,7 @@ END
 @test "the runner of the scenarios leaves no process and no folder when it is stopped" {
     local homes=$BATS_TEST_TMPDIR/homes runner left
     mkdir "$homes"
-    TMPDIR=$homes env -u REHOME_SHARE setsid "$BATS_TEST_DIRNAME/../scenario/run" >/dev/null 2>&1 3>&- &
+    TMPDIR=$homes env -u REHOME_SHARE setsid "$BATS_TEST_DIRNAME/../system/scenario/run" >/dev/null 2>&1 3>&- &
     runner=$!
     as_soon_as "$runner" pgrep -f "rehome-fleet.*$homes"
 

@@ -76,10 +76,10 @@ exact() {
     [ "$(sqlite3 run/run.db "SELECT group_concat(at_us, ' ') FROM event WHERE text = 'crash'")" = "6000001 7500003" ]
 
     # A regression case must not lose a fault unnoticed.
-    run -1 "$BATS_TEST_DIRNAME/../regress/run" exact.yaml
+    run -1 "$BATS_TEST_DIRNAME/../sim/regress/run" exact.yaml
     [[ "$output" == *"not all of its 4 faults were made"*"0 passed, 1 failed" ]]
     sed -i '/fault: hang/d' exact.yaml
-    run -0 "$BATS_TEST_DIRNAME/../regress/run" exact.yaml
+    run -0 "$BATS_TEST_DIRNAME/../sim/regress/run" exact.yaml
 }
 
 @test "sim: an error in the site of a scenario file is reported with its line number" {
@@ -216,7 +216,7 @@ passes() {
         [ "$status" = 0 ]
         jq_true '.failed == [] and .legs > 0' <<<"$output"
         replayed=$((replayed + 1))
-    done < <(grep -v -e '^#' -e '^$' tests/regress/scenarios.txt)
+    done < <(grep -v -e '^#' -e '^$' tests/sim/regress/scenarios.txt)
     [ "$replayed" -ge 4 ]
 }
 

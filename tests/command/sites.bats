@@ -34,22 +34,22 @@ plays_all() {
 }
 
 @test "the scenarios pass on two servers and a witness, with both PG sides on one CTI Manager" {
-    plays_all tests/sites/branch.yaml 7
+    plays_all tests/data/topologies/branch.yaml 7
 }
 
 @test "the scenarios pass with PG side A on the second subscriber's CTI Manager, and server names in capitals" {
-    plays_all tests/sites/head-office.yaml 13
+    plays_all tests/data/topologies/head-office.yaml 13
 }
 
 @test "the four basic failure scenarios pass on a site with other names and another wiring" {
     for number in 1 2 3 4; do
-        "$REHOME" sim --scenario $number --topology tests/sites/head-office.yaml --seeds 1 --report "$FOLDER-$number"
+        "$REHOME" sim --scenario $number --topology tests/data/topologies/head-office.yaml --seeds 1 --report "$FOLDER-$number"
         [ "$(jq -r .verdict "$FOLDER-$number/verdict.json")" = pass ]
     done
 }
 
 @test "the scenarios pass on seven servers with two PGs that have their own CTI Managers" {
-    plays_all tests/sites/campus.yaml 10
+    plays_all tests/data/topologies/campus.yaml 10
 }
 
 # bats test_tags=long
@@ -120,6 +120,6 @@ END
 
 # bats test_tags=long
 @test "a site with 40,000 phones and 5,000 agents survives the loss of its subscriber" {
-    "$REHOME" sim --scenario subscriber-fails --topology tests/sites/largest.yaml --seeds 1 --report "$FOLDER"
+    "$REHOME" sim --scenario subscriber-fails --topology tests/data/topologies/largest.yaml --seeds 1 --report "$FOLDER"
     [ "$(jq -r .verdict "$FOLDER/verdict.json")" = pass ]
 }

@@ -9,7 +9,7 @@ commit() {
 
 # A release with one module, a source that includes it, and one that does not.
 setup() {
-    mkdir -p "$BATS_TEST_TMPDIR"/clone/{old,user,build/tidy,deploy/cmake,tests/released}
+    mkdir -p "$BATS_TEST_TMPDIR"/clone/{old,user,build/tidy,deploy/cmake,tests/compat}
     cd "$BATS_TEST_TMPDIR/clone" || return
     export XDG_CACHE_HOME=$BATS_TEST_TMPDIR/cache
     git init --quiet
@@ -21,7 +21,7 @@ setup() {
     printf '#include "old/thing.h"\n#include "user/other.h"\nint user;\n' >user/user.c
     echo 'int apart;' >user/apart.c
     commit release
-    mkdir "tests/released/$(git rev-parse --short=8 HEAD)"
+    mkdir "tests/compat/$(git rev-parse --short=8 HEAD)"
 
     git mv old within
     sed -i -e 's/old\//within\//' -e 's/OLD_/WITHIN_/' within/*

@@ -1,15 +1,15 @@
 #!/usr/bin/env bats
-# tests/stub/run finds the tests that prove nothing.
+# tests/meta/stub/run finds the tests that prove nothing.
 
 # bats file_tags=no-program
 bats_require_minimum_version 1.5.0
 
 # A Bats inside a Bats must not inherit the variables of the outer one.
 stub_run() {
-    env -i PATH="${PATH#"$BATS_LIBEXEC":}" HOME="$HOME" "$BATS_TEST_DIRNAME/../stub/run" "$@" tests/stub/planted/vacuous.bats 3>&-
+    env -i PATH="${PATH#"$BATS_LIBEXEC":}" HOME="$HOME" "$BATS_TEST_DIRNAME/../meta/stub/run" "$@" tests/meta/stub/planted/vacuous.bats 3>&-
 }
 
-@test "tests/stub/run reports a test that passes with a stub, and a test that fails without calling the stub" {
+@test "tests/meta/stub/run reports a test that passes with a stub, and a test that fails without calling the stub" {
     run -1 stub_run
     diff - <(echo "${output//not ok tests\/stub\/planted\/vacuous.bats: /}" | sort) <<'END'
 1 passed, 3 failed, 0 skipped

@@ -24,7 +24,7 @@ teardown() {
 
 @test "every bad topology exits 78 with file:line:col and its expected message" {
     local seen=0
-    for file in tests/unit/config/topology/bad/*.yaml; do
+    for file in tests/unit/node/config/topology/bad/*.yaml; do
         run "$REHOME" topology check "$file"
         echo "$file: $output"
         [ "$status" = 78 ]

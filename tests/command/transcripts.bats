@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What happens in a failover, and what CTI clients hear, as text in tests/transcripts (docs/development/hacking.md).
+# What happens in a failover, and what CTI clients hear, as text in tests/command/transcripts (docs/development/hacking.md).
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -25,17 +25,17 @@ same_as() {
 }
 
 @test "the four basic failovers and an election go as their transcripts say" {
-    tests/transcripts/failover.py 1 "$now"
+    tests/command/transcripts/failover.py 1 "$now"
 
-    same_as tests/transcripts/failover
+    same_as tests/command/transcripts/failover
 }
 
 @test "a bridge and the desktops hear each kind of call as its transcript says" {
     rehome_daemons
-    "$REHOME" up --backend local --topology tests/transcripts/cti.yaml --quiet
+    "$REHOME" up --backend local --topology tests/command/transcripts/cti.yaml --quiet
 
-    tests/transcripts/cti.py "$("$REHOME" status --json | jq_true -r '.pg[0].cti')" "$now"
+    tests/command/transcripts/cti.py "$("$REHOME" status --json | jq_true -r '.pg[0].cti')" "$now"
 
-    same_as tests/transcripts/cti
+    same_as tests/command/transcripts/cti
     "$REHOME" down --quiet
 }

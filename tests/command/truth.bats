@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The figures of a run on real processes, against a count of their own (tests/truth).
+# The figures of a run on real processes, against a count of their own (tests/sim/truth).
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -7,7 +7,7 @@ load helper
 by_hand() {
     rehome_find
     rehome_daemons
-    run tests/truth/by_hand.py "$@"
+    run tests/sim/truth/by_hand.py "$@"
     echo "$output"
     [ "$status" = 0 ]
 }
@@ -31,7 +31,7 @@ by_hand() {
     rehome_find
     rehome_daemons
 
-    run tests/truth/paused.py
+    run tests/sim/truth/paused.py
     echo "$output"
     [ "$status" = 0 ]
     [[ "$output" == *"the machine stalled"* ]]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The Vagrantfile, and what the backend vagrant asks Vagrant: no machine is made here (tests/vagrant/run makes them).
+# The Vagrantfile, and what the backend vagrant asks Vagrant: no machine is made here (tests/machines/vagrant/run makes them).
 
 # bats file_tags=computes
 bats_require_minimum_version 1.5.0
@@ -39,20 +39,20 @@ pretend() {
 # bats test_tags=no-program
 @test "a machine is not left locked when Vagrant stops watching its boot" {
     vagrant_is_there
-    run --separate-stderr ruby tests/vagrant/killed-poll.rb index
+    run --separate-stderr ruby tests/machines/vagrant/killed-poll.rb index
     [ "$output" = running ]
 }
 
 # bats test_tags=no-program
 @test "the thread that watches a boot ends when Vagrant kills it, so that vagrant up can exit" {
     vagrant_is_there
-    run --separate-stderr ruby tests/vagrant/killed-poll.rb provider
+    run --separate-stderr ruby tests/machines/vagrant/killed-poll.rb provider
     [ "$output" = running ]
 }
 
 # The machines and their addresses, as the Vagrantfile wants them where no program can be called.
 plan() {
-    ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null plan
+    ruby "$BATS_TEST_DIRNAME/../machines/vagrant/pretend.rb" /dev/null plan
 }
 
 is_fine() {
@@ -191,7 +191,7 @@ is_fine() {
     run grep -rlI $'\r$' .
     echo "$output"
     [ -z "$output" ]
-    # The archive holds all sources of the packages: only tests and hidden folders are left out. tests/vagrant/run
+    # The archive holds all sources of the packages: only tests and hidden folders are left out. tests/machines/vagrant/run
     # builds it.
     local name
     for name in * $(cd "$deep/rehome" && echo */ CMake* README.md CHANGELOG.md SECURITY.md LICENSE); do
@@ -244,7 +244,7 @@ kit_digest() {
     }
     latest() {
         VAGRANTFILE="$tree/Vagrantfile" ruby -e '
-            ARGV.replace(["/dev/null", "plan"]); $stdout = File.open(File::NULL, "w"); load "tests/vagrant/pretend.rb"; $stdout = STDOUT
+            ARGV.replace(["/dev/null", "plan"]); $stdout = File.open(File::NULL, "w"); load "tests/machines/vagrant/pretend.rb"; $stdout = STDOUT
             puts Rehome::Provisioner.new(nil, nil).instance_eval { built = latest("bookworm", "amd64"); [built, fresh?(built)].join(" ") }'
     }
     built 1.0 bookworm 3
@@ -277,7 +277,7 @@ esac
 END
     chmod +x "$BATS_TEST_TMPDIR/bin/ssh"
     ASKED="$BATS_TEST_TMPDIR/asked" PATH="$BATS_TEST_TMPDIR/bin:$PATH" VAGRANTFILE="$tree/Vagrantfile" \
-        ruby "$BATS_TEST_DIRNAME/../vagrant/pretend.rb" /dev/null "$@"
+        ruby "$BATS_TEST_DIRNAME/../machines/vagrant/pretend.rb" /dev/null "$@"
 }
 
 tree_with_packages() {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The Vagrantfile's choice of a provider, and the scripts of its machines. No machine is made here (tests/vagrant/containers does).
+# The Vagrantfile's choice of a provider, and the scripts of its machines. No machine is made here (tests/machines/vagrant/containers does).
 
 # bats file_tags=no-program
 bats_require_minimum_version 1.5.0
@@ -31,7 +31,7 @@ made() {
     printf 'id-of-%s' "$1" >"$VAGRANT_DOTFILE_PATH/machines/$1/$2/id"
 }
 
-plan() { ruby tests/vagrant/pretend.rb /dev/null plan; }
+plan() { ruby tests/machines/vagrant/pretend.rb /dev/null plan; }
 
 # text NAME: that file of the last machine.
 text() {
@@ -147,7 +147,7 @@ kind() {
 
 @test "a wrong REHOME_PROFILE is refused before a machine is made" {
     needs ruby
-    REHOME_PROFILE=fast run -1 ruby tests/vagrant/pretend.rb /dev/null up
+    REHOME_PROFILE=fast run -1 ruby tests/machines/vagrant/pretend.rb /dev/null up
     [ "$output" = "REHOME_PROFILE=fast is no timer profile. Set it to one of lab, srnd, slow, or unset it." ]
     [ ! -e "$VAGRANT_DOTFILE_PATH" ]
 
@@ -206,7 +206,7 @@ exports() {
 
 @test "the mirror is kept with the settings, a proxy is not, and a mirror with a login is refused before a machine is made" {
     needs ruby
-    REHOME_MIRROR=http://a:sesame@127.0.0.1/debian run -1 ruby tests/vagrant/pretend.rb /dev/null up
+    REHOME_MIRROR=http://a:sesame@127.0.0.1/debian run -1 ruby tests/machines/vagrant/pretend.rb /dev/null up
     [[ "$output" == "REHOME_MIRROR must be "* && "$output" != *sesame* ]]
     [ ! -e "$VAGRANT_DOTFILE_PATH" ]
 

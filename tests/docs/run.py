@@ -14,7 +14,7 @@ Some are run in another way: a scenario whose output is not shown runs in virtua
 `--follow` for a moment; ./demo and ./check not at all. A fence of any other kind is not looked at, but a
 `rehome` command in the text itself has to exist, with its options.
 
-tests/scenario/run runs the command of ./demo, and gives its output to --demo. There the unit of a time is masked as well, and a
+tests/system/scenario/run runs the command of ./demo, and gives its output to --demo. There the unit of a time is masked as well, and a
 paragraph may be wrapped differently, because its numbers have other lengths.
 
 Exit 0: all is true; 1: something is not, each with page and line; 2: the pages show nothing."""
@@ -32,7 +32,7 @@ import transcript
 
 MARK = "@@@ "
 COMMAND_S = 120
-READER_S = 0 if os.environ.get("REHOME_STUB") else 10  # the stub of tests/stub/run never changes its answer
+READER_S = 0 if os.environ.get("REHOME_STUB") else 10  # the stub of tests/meta/stub/run never changes its answer
 AGAIN_S = 0.2
 LOOKS = re.compile(r"(\./|vagrant ssh \w+ -c \")rehome (status|calls|agents|pg|tcd|events|registrations|raft( log| trace| members|$))\b[^;&]*$")
 EXACT = re.compile(r"\./rehome (sim|sweep(?!.* --backend)|impact(?!.* --confirm)|topology|.* --backend sim)\b")

@@ -22,7 +22,7 @@ ROWS = "tests/lint/conformance.txt"
 PAGE = "docs/development/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
-    (re.compile(r"^tests/unit/\w+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
+    (re.compile(r"^tests/unit/[\w/]+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
     (re.compile(r"^tests/command/\w+\.bats$"), re.compile(r'^@test "(.+)" \{$', re.MULTILINE), "{file}: {}"),
     (re.compile(r"^cluster/judge/check/\w+\.c$"), re.compile(r'^\s*\{"([A-Z0-9-]+)",'), "check {}"),
     (re.compile(r"^deploy/scenarios/[\w-]+\.yaml$"), re.compile(r"^\s*- \{id: ([A-Z0-9-]+),"), "check {}"),

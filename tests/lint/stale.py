@@ -62,7 +62,7 @@ def changed_since(commit: str) -> set[str]:
 
 
 def changed_sources(built: set[str], rules: list[str]) -> set[str]:
-    releases = tuple(folder.name for folder in Path("tests/released").iterdir() if folder.is_dir())
+    releases = tuple(folder.name for folder in Path("tests/compat").iterdir() if folder.is_dir())
     last = next((commit for commit in output("git", "rev-list", "HEAD").split() if commit.startswith(releases)), None)
     if last is None:
         return built

@@ -145,7 +145,7 @@ nothing_is_left() {
 
     printf '\xef\xbb\xbfsub1 vagrant up sub1\r\n' >"$BATS_TEST_TMPDIR/hints"
     page=$(rehome "${up[@]}" --power-hints "$BATS_TEST_TMPDIR/hints" --json --quiet | jq -r .page)
-    nsenter --net="/run/netns/$SPACE-op" node tests/web/machines.cjs "$page"
+    nsenter --net="/run/netns/$SPACE-op" node tests/system/browser/machines.cjs "$page"
     [ -z "$(ip netns pids "$SPACE-sub1")" ]
     rehome start sub1 --quiet
 

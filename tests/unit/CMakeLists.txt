@@ -11,20 +11,24 @@ rehome_fixture(manual SOURCES support/manual.c USES base PACKAGES cmocka)
 rehome_fixture(raft_cluster SOURCES support/raft_cluster.c USES runtime_raft runtime PACKAGES cmocka)
 rehome_fixture(sim_cluster SOURCES support/sim_cluster.c USES sim PACKAGES cmocka)
 
-rehome_fixture(pg_world SOURCES role/pg_world.c USES pg)
-rehome_fixture(sip_call_fixture SOURCES edge/sip_call_fixture.c USES callmanager sip PACKAGES cmocka)
+rehome_fixture(pg_world SOURCES node/role/pg/pg_world.c USES pg)
+rehome_fixture(sip_call_fixture SOURCES node/edge/sip/sip_call_fixture.c USES callmanager sip PACKAGES cmocka)
 rehome_fixture(good_judged
-    SOURCES check/good_icm.c check/good_judged.c check/good_switch.c check/spoil.c
+    SOURCES
+        cluster/judge/check/good_icm.c
+        cluster/judge/check/good_judged.c
+        cluster/judge/check/good_switch.c
+        cluster/judge/check/spoil.c
     USES good_run scenario)
 rehome_fixture(damage
     SOURCES
-        control/cut_run.c
-        control/damage.c
-        control/damage_agents.c
-        control/damage_control.c
-        control/damage_homes.c
-        control/damage_outcomes.c
-        control/damage_records.c
-        control/damage_registry.c
-        control/drawn_run.c
+        cluster/chaos/random/cut_run.c
+        cluster/chaos/random/damage.c
+        cluster/chaos/random/damage_agents.c
+        cluster/chaos/random/damage_control.c
+        cluster/chaos/random/damage_homes.c
+        cluster/chaos/random/damage_outcomes.c
+        cluster/chaos/random/damage_records.c
+        cluster/chaos/random/damage_registry.c
+        cluster/chaos/random/drawn_run.c
     USES random)

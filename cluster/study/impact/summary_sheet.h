@@ -2,7 +2,7 @@
  * appendix.
  *
  * The page has no script, so heights are estimated here, for a wide font. The sizes are those of
- * impact_media.css; tests/web/impact.test.cjs prints the page to check them. */
+ * impact_media.css; tests/system/browser/impact.test.cjs prints the page to check them. */
 #ifndef CLUSTER_STUDY_IMPACT_SUMMARY_SHEET_H
 #define CLUSTER_STUDY_IMPACT_SUMMARY_SHEET_H
 

@@ -19,3 +19,5 @@ rehome_library(ged188 PURE
     USES proto)
 
 rehome_test(ged188 USES ged188 manual)
+rehome_test(ged188_devices USES ged188 config PACKAGES cyaml yaml)
+rehome_test(ged188_server USES ged188 config PACKAGES cyaml yaml)

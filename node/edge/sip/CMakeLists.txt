@@ -41,3 +41,9 @@ rehome_test(sip_edge USES sip callmanager)
 rehome_test(sip_message USES base sip)
 rehome_test(sip_refusal USES sip callmanager)
 rehome_test(sip_transaction USES sip callmanager)
+
+# The SIP edge with the real CallManager.
+foreach(test IN ITEMS sip_agent sip_call sip_call_codecs sip_call_consult sip_call_failover sip_call_flow sip_call_media sip_call_rules
+        sip_trunk)
+    rehome_test(${test} USES base proto registry callmanager sip sip_call_fixture)
+endforeach()

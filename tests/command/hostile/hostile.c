@@ -7,7 +7,7 @@
  *   impostor NAME MS impersonate NAME, which must not be running, and send impossible values
  *
  * Prints each attack with the number of its actions. Exits with 0 if all attacks ran. */
-#include "tests/hostile/hostile.h"
+#include "tests/command/hostile/hostile.h"
 
 #include "node/config/topology_file.h"
 #include "node/runtime/os/log.h"

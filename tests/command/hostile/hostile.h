@@ -2,8 +2,8 @@
  *
  * Each attack returns the number of its actions. If it cannot run, it exits with an error, because
  * an attack that did not happen proves nothing. The caller checks that the cluster survived. */
-#ifndef TESTS_HOSTILE_HOSTILE_H
-#define TESTS_HOSTILE_HOSTILE_H
+#ifndef TESTS_COMMAND_HOSTILE_HOSTILE_H
+#define TESTS_COMMAND_HOSTILE_HOSTILE_H
 
 #include "node/base/rand.h"
 #include "node/base/topology.h"

@@ -1,4 +1,4 @@
-#include "tests/hostile/hostile.h"
+#include "tests/command/hostile/hostile.h"
 
 #include "node/base/minmax.h"
 

@@ -5,8 +5,8 @@
 #
 # The store is in ~/.cache/rehome/containers, so layers outlive a clone.
 
-# shellcheck source=tests/packages/root.bash
-source tests/packages/root.bash
+# shellcheck source=tests/machines/packages/root.bash
+source tests/machines/packages/root.bash
 
 engine_folder=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/containers
 engine_base=localhost/rehome-test-base:13

@@ -10,7 +10,7 @@
 #
 # shellcheck disable=SC1091 # files beside this one
 source tests/stages.bash
-source tests/packages/root.bash
+source tests/machines/packages/root.bash
 
 system_take() {
     local tool
@@ -38,7 +38,7 @@ there() {
     mkdir -p "$cache" "$built" "$folder"/{ccache,rehome}
     # shellcheck disable=SC2016 # for the shell in the other namespace
     unshare --mount sh -c 'mount --bind "$1" "$2/ccache" && mount --bind . "$2/rehome" && mount --bind "$0" "$2/rehome/build" &&
-        shift && . tests/packages/root.bash && root_enter "$@"' "$built" "$cache" "$folder" \
+        shift && . tests/machines/packages/root.bash && root_enter "$@"' "$built" "$cache" "$folder" \
         env CCACHE_DIR=/ccache CCACHE_MAXSIZE="$size" REHOME_RELEASE="$release" REHOME_WERROR=ON \
         sh -c 'cd /rehome && exec "$@"' sh "$@"
 }

@@ -12,8 +12,8 @@
 #   operator COMMAND...            run a command in the switch's namespace, which reaches all hosts by ssh (hosts_ssh)
 #   hosts_stop NAME...             as if the power was cut
 
-# shellcheck source=tests/packages/root.bash
-source tests/packages/root.bash
+# shellcheck source=tests/machines/packages/root.bash
+source tests/machines/packages/root.bash
 
 hosts_id=rehome-hosts-$$
 hosts_cache=$PWD/build/hosts

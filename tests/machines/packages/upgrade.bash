@@ -1,11 +1,11 @@
-# upgrade: the stages of tests/packages/run that upgrade a running cluster from each release in tests/released, as docs/reference/packages.md
+# upgrade: the stages of tests/machines/packages/run that upgrade a running cluster from each release in tests/compat, as docs/reference/packages.md
 # says. A release's packages are built from its commit, once, and kept in ~/.cache/rehome.
 #
-# shellcheck disable=SC2154 # the names of tests/packages/run
+# shellcheck disable=SC2154 # the names of tests/machines/packages/run
 
 upgrade_cache=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/released/$(root_suite)
 
-upgrade_releases() { (cd tests/released && printf '%s\n' */ | tr -d /); }
+upgrade_releases() { (cd tests/compat && printf '%s\n' */ | tr -d /); }
 
 upgrade_build() { # upgrade_build COMMIT
     local source=$work/source built=$upgrade_cache/$1

@@ -1,6 +1,6 @@
-# anew: the stages of tests/vagrant/hosts in which machines are destroyed and made anew while the cluster runs.
+# anew: the stages of tests/machines/vagrant/hosts in which machines are destroyed and made anew while the cluster runs.
 #
-# shellcheck disable=SC2034,SC2154 # names of tests/vagrant/hosts
+# shellcheck disable=SC2034,SC2154 # names of tests/machines/vagrant/hosts
 
 anew_tests=(
     a_new_last_machine_names_the_command_that_starts_afresh

@@ -1,4 +1,4 @@
-# emulated: the settings of machines without hardware virtualization. tests/vagrant/run installs this file as the Vagrantfile of
+# emulated: the settings of machines without hardware virtualization. tests/machines/vagrant/run installs this file as the Vagrantfile of
 # Vagrant's home, so the Vagrantfile of the project and the box that it makes are used as they are.
 
 Vagrant.configure("2") do |config|

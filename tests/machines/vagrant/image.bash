@@ -7,8 +7,8 @@
 #   image_make PACKAGE...    print the folder that has the image and its SHA512SUMS. It is made once for each list of what
 #                            the .deb files PACKAGE depend on, and all clones share it.
 
-# shellcheck source=tests/packages/root.bash
-source tests/packages/root.bash
+# shellcheck source=tests/machines/packages/root.bash
+source tests/machines/packages/root.bash
 
 image_cache=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/vagrant/images
 image_name=debian-13-generic-amd64.qcow2
@@ -141,7 +141,7 @@ TABLE
 image_make() (
     local include folder work=$image_cache/making
     include=$image_packages,$(root_depends "$@")
-    folder=$image_cache/$(cat tests/vagrant/image.bash tests/packages/root.bash <(echo "$include") | sha256sum | cut -c 1-12)
+    folder=$image_cache/$(cat tests/machines/vagrant/image.bash tests/machines/packages/root.bash <(echo "$include") | sha256sum | cut -c 1-12)
     mkdir -p "$image_cache" && exec 9>"$image_cache.lock" && flock 9 || return
 
     if [ ! -d "$folder" ]; then

@@ -3,7 +3,7 @@
 
 require "vagrant"
 require "tmpdir"
-require_relative "../../deploy/vagrant/index_lock"
+require_relative "../../../deploy/vagrant/index_lock"
 
 Dir.mktmpdir do |folder|
   index = Vagrant::MachineIndex.new(Pathname.new(folder))

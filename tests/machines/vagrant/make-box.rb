@@ -1,7 +1,7 @@
 # make-box.rb PROVIDER: make the box as `vagrant up` does, with Vagrant's libraries but without its plugins or a provider.
 
 require "vagrant"
-require_relative "../../deploy/vagrant/box/maker"
+require_relative "../../../deploy/vagrant/box/maker"
 
 home = Pathname.new(ENV.fetch("VAGRANT_HOME"))
 home.join("boxes").mkpath

@@ -6,12 +6,12 @@
 #   packages_make    put them into build/packages, and print the names of the two that a machine installs
 #   packages_memory  print the MiB that the build may take
 
-# shellcheck source=tests/packages/root.bash
-source tests/packages/root.bash
+# shellcheck source=tests/machines/packages/root.bash
+source tests/machines/packages/root.bash
 
 packages_root=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/vagrant/builder
 
-# What the kernel, the system and a running node take of the first machine. tests/vagrant/run checks it there.
+# What the kernel, the system and a running node take of the first machine. tests/machines/vagrant/run checks it there.
 packages_system_mib=224
 
 # Prints the digest of the sources. Only files whose content changed get a new mtime, so only they are compiled again.

@@ -1,4 +1,4 @@
-# softphones: a stage of tests/vagrant/run and tests/vagrant/containers. It uses their vagrant, rehome and $work.
+# softphones: a stage of tests/machines/vagrant/run and tests/machines/vagrant/containers. It uses their vagrant, rehome and $work.
 #
 # shellcheck disable=SC2154,SC2016 # $work; variables of jq
 

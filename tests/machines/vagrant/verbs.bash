@@ -1,9 +1,9 @@
-# verbs: the stages of tests/vagrant/hosts for halt, reload, suspend, resume, snapshot and provision. Each does to the hosts what a
+# verbs: the stages of tests/machines/vagrant/hosts for halt, reload, suspend, resume, snapshot and provision. Each does to the hosts what a
 # provider does to its machines, and must end in a healthy cluster and a true verdict.
 #
-# A frozen host's clocks run on, and a snapshot here has no memory. tests/vagrant/run has both on virtual machines.
+# A frozen host's clocks run on, and a snapshot here has no memory. tests/machines/vagrant/run has both on virtual machines.
 #
-# shellcheck disable=SC2154 # the names of tests/vagrant/hosts
+# shellcheck disable=SC2154 # the names of tests/machines/vagrant/hosts
 
 in_order=(pub sub1 sub2 pga pgb)
 in_reverse=(pgb pga sub2 sub1 pub)
@@ -163,7 +163,7 @@ provision_brings_an_edit_to_the_running_cluster() {
     prints healthy vagrant up && ! grep -e differ -e 'new version' "$work/printed"
 }
 
-# shellcheck disable=SC2034 # for tests/vagrant/hosts
+# shellcheck disable=SC2034 # for tests/machines/vagrant/hosts
 verbs_tests=(
     a_subscriber_is_reloaded
     a_subscriber_is_suspended_and_resumed

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Plant gross bugs in copies of the daemons, and expect a failing verdict for each (tests/gross/README.md).
+"""Plant gross bugs in copies of the daemons, and expect a failing verdict for each (tests/meta/gross/README.md).
 
 Fails if a bug's line no longer matches, if the check that a bug names does not fail, or if a play fails without a bug.
 """
@@ -21,7 +21,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 BUILD = ROOT / "build/release"
 DAEMONS = BUILD / "node/main"
 QUICK = ("phones-drop", "wrapup-recorded")  # the bugs that --quick plays
@@ -44,7 +44,7 @@ class Bug:
 
 
 def read_bugs() -> dict[str, Bug]:
-    table = tomllib.loads((ROOT / "tests/gross/bugs.toml").read_text())
+    table = tomllib.loads((ROOT / "tests/meta/gross/bugs.toml").read_text())
     return {name: Bug(name, **fields) for name, fields in table.items()}
 
 
@@ -58,7 +58,7 @@ def link(bug: Bug, program: str, folder: Path) -> None:
     """Link a copy of the program into the folder. The changed file comes first, so the linker leaves the sound one in its library."""
     text = (ROOT / bug.file).read_text()
     if text.count(bug.line) != 1:
-        sys.exit(f"{bug.name}: {bug.file} has '{bug.line}' {text.count(bug.line)} times, not once; mend tests/gross/bugs.toml")
+        sys.exit(f"{bug.name}: {bug.file} has '{bug.line}' {text.count(bug.line)} times, not once; mend tests/meta/gross/bugs.toml")
 
     source = folder / "bug.c"
     source.write_text(text.replace(bug.line, bug.becomes))
@@ -67,7 +67,7 @@ def link(bug: Bug, program: str, folder: Path) -> None:
     linker, *inputs = command_of(program)
     inputs[inputs.index("-o") + 1] = str(folder / program)
     if subprocess.run([linker, *flags, source, *inputs, "-O1", "-s"], cwd=BUILD).returncode != 0:
-        sys.exit(f"{bug.name}: the changed {bug.file} does not build; mend tests/gross/bugs.toml")
+        sys.exit(f"{bug.name}: the changed {bug.file} does not build; mend tests/meta/gross/bugs.toml")
 
 
 def plant(bug: Bug, folder: Path) -> Path:

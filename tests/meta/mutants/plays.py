@@ -65,15 +65,15 @@ def every() -> list[Play]:
         for nth, trigger in enumerate(re.findall(r"^  - \{name: (\w+), how:", file.read_text(), re.M)):
             plays.append(Play("variants" if nth else "scenarios", f"--seeds 1 --scenario {file.stem} --trigger {trigger}"))
 
-    for file in sorted((ROOT / "tests/mutants/faults").glob("*.yaml")):
+    for file in sorted((ROOT / "tests/meta/mutants/faults").glob("*.yaml")):
         plays += [Play(file.stem, f"--seeds {seed} --scenario {file.relative_to(ROOT)}") for seed in range(1, 5)]
 
     for site, faults in SITES.items():
-        plays += [Play(site, f"--seeds {seed} --scenario tests/mutants/faults/{name}.yaml --topology tests/mutants/sites/{site}.yaml")
+        plays += [Play(site, f"--seeds {seed} --scenario tests/meta/mutants/faults/{name}.yaml --topology tests/meta/mutants/sites/{site}.yaml")
                   for seed, name in enumerate(faults, 1)]
 
     # A case with the timers of the field takes as long as ten others.
-    cases = [file for file in sorted((ROOT / "tests/regress/cases").glob("*.yaml")) if "profile: lab" in file.read_text()]
+    cases = [file for file in sorted((ROOT / "tests/sim/regress/cases").glob("*.yaml")) if "profile: lab" in file.read_text()]
     return plays + [MODEL] + [Play("regression", f"--scenario {file.relative_to(ROOT)}") for file in cases]
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import sites
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 RELEASE = ROOT / "build/release"
 FOLDERS = ("node/role", "node/registry", "node/replica")
 # The command finds deploy/ from its own place, so the programs lie as deep as in the release build.
@@ -55,7 +55,7 @@ def build(folder: Path, pool: Executor, *options: str) -> dict[sites.Site, int]:
 
         copy = folder / path
         copy.parent.mkdir(parents=True, exist_ok=True)
-        copy.write_text(f'#include "tests/mutants/switch.h"\n#line 1 "{path}"\n{sites.with_switches(text, own)}')
+        copy.write_text(f'#include "tests/meta/mutants/switch.h"\n#line 1 "{path}"\n{sites.with_switches(text, own)}')
         objects[path] = pool.submit(compile_like, commands[source], copy, copy.with_suffix(".o"), *options)
 
     def helper(path: str, *more: str) -> str:
@@ -63,11 +63,11 @@ def build(folder: Path, pool: Executor, *options: str) -> dict[sites.Site, int]:
         return compile_like(like, ROOT / path, folder / f"{Path(path).stem}.o", *more, *options)
 
     fence = helper("cluster/sim/audit/audit_fence.c")
-    switch = helper("tests/mutants/switch.c", f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}")
+    switch = helper("tests/meta/mutants/switch.c", f"-DSWITCH_SITES={(len(sources) + 1) * SITES_IN_FILE}")
     every = [made.result() for made in objects.values()]
     registry = [made.result() for path, made in objects.items() if path.startswith("node/registry/")]
 
-    link([switch, helper("tests/mutants/wrap_sim.c"), fence, *every], folder, COMMAND,
+    link([switch, helper("tests/meta/mutants/wrap_sim.c"), fence, *every], folder, COMMAND,
          "-Wl,--wrap=sim_seed_play,--wrap=scenario_sim_run", *options)
-    link([switch, helper("tests/mutants/wrap_test.c"), *registry], folder, MODEL_TEST, "-Wl,--wrap=main", *options)
+    link([switch, helper("tests/meta/mutants/wrap_test.c"), *registry], folder, MODEL_TEST, "-Wl,--wrap=main", *options)
     return numbers

@@ -1,4 +1,4 @@
-#include "tests/mutants/switch.h"
+#include "tests/meta/mutants/switch.h"
 
 #include "node/base/err.h"
 

@@ -2,8 +2,8 @@
  *
  * sites.py puts these macros into copies of the sources. MUTANT_SHIFT needs extensions of gcc and
  * clang to evaluate each operand once. */
-#ifndef TESTS_MUTANTS_SWITCH_H
-#define TESTS_MUTANTS_SWITCH_H
+#ifndef TESTS_META_MUTANTS_SWITCH_H
+#define TESTS_META_MUTANTS_SWITCH_H
 
 /* Two counts for each site: how often it was executed, and how often its mutant would have acted
  * differently there. The type is one that the product does not use, so the optimizer knows that

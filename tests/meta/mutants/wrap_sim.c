@@ -1,6 +1,6 @@
 /* The linker puts this around each play of `rehome sim`. */
 #include "cluster/chaos/random/sim_seed.h"
-#include "tests/mutants/switch.h"
+#include "tests/meta/mutants/switch.h"
 
 typedef void play(const struct sim_seed *s, const struct scenario *scenario, uint64_t seed,
                   struct sim_outcome *ret);

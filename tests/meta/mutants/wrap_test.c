@@ -1,5 +1,5 @@
 /* The linker puts this around a unit test. */
-#include "tests/mutants/switch.h"
+#include "tests/meta/mutants/switch.h"
 
 int __real_main(int argc, char **argv);
 int __wrap_main(int argc, char **argv);

@@ -275,7 +275,7 @@ def check_allowances(site: Row, study: Row) -> Iterator[str]:
 
 def check_site(site: Row, folder: Path, profile: str) -> Iterator[str]:
     def impact(*arguments: str) -> Row:
-        program = os.environ.get("REHOME", str(Path(__file__).parents[2] / "rehome"))
+        program = os.environ.get("REHOME", str(Path(__file__).parents[3] / "rehome"))
         command = [program, "impact", *arguments, "--quick", "--quiet", "--json", "--profile", profile]
         return dict(json.loads(subprocess.check_output(command, env={**os.environ, "REHOME_HOME": str(folder)})))
 

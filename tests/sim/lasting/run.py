@@ -5,7 +5,7 @@ A single fault fails if the verdict is no pass, if calls pause for more than 10 
 in the last three fifths of the fault. Packet loss, and a cut between two nodes that share the devices, have wider limits.
 Two faults may leave nothing that could serve, so only the verdict judges them.
 
-    tests/lasting/run.py '^3-refuse pub leads: partition' --verbose
+    tests/sim/lasting/run.py '^3-refuse pub leads: partition' --verbose
 """
 import argparse
 import contextlib

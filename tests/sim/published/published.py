@@ -77,7 +77,7 @@ def judge(row: Row, player: Player) -> str:
         return str(error)
 
     if row.differs:
-        return "" if conditions else "it agrees now: remove `differs`, and run tests/published/run --write"
+        return "" if conditions else "it agrees now: remove `differs`, and run tests/sim/published/run --write"
     return "; ".join(conditions)
 
 
@@ -94,7 +94,7 @@ def run_rows(rows: list[Row]) -> Counter[str]:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="tests/published/run", description=__doc__)
+    parser = argparse.ArgumentParser(prog="tests/sim/published/run", description=__doc__)
     parser.add_argument("ids", metavar="ID", nargs="*", help="only these rows")
     parser.add_argument("--long", action="store_true", help="also the rows that take long")
     parser.add_argument("--write", action="store_true", help="only write the tables of docs/reference/published.md")
@@ -113,7 +113,7 @@ def main() -> int:
     chosen = options.ids or [name for name, row in testable.items() if options.long or not row.long]
     results = run_rows([testable[name] for name in chosen])
     if page != table.PAGE.read_text(encoding="utf-8"):
-        print("not ok page: docs/reference/published.md is not what rows.toml says: run tests/published/run --write")
+        print("not ok page: docs/reference/published.md is not what rows.toml says: run tests/sim/published/run --write")
         results["failed"] += 1
 
     print(table.score(published))

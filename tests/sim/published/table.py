@@ -8,9 +8,9 @@ from pathlib import Path
 import tomllib
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
+ROOT = HERE.parents[2]
 PAGE = ROOT / "docs" / "reference" / "published.md"
-GENERATED = re.compile(r"(?<=<!-- begin: tests/published/run --write -->\n).*(?=<!-- end -->\n)", re.DOTALL)
+GENERATED = re.compile(r"(?<=<!-- begin: tests/sim/published/run --write -->\n).*(?=<!-- end -->\n)", re.DOTALL)
 
 
 class TableError(Exception):

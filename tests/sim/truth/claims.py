@@ -1,4 +1,4 @@
-"""Compares what rehome says of a run with tests/truth/naive.py. Each check yields one text for each false claim."""
+"""Compares what rehome says of a run with tests/sim/truth/naive.py. Each check yields one text for each false claim."""
 import re
 
 from naive import RECOVERY, Span, gaps, length, longest

@@ -1,4 +1,4 @@
-"""What users experienced in one simulation, counted from the log of tests/truth/probe_calls.c.
+"""What users experienced in one simulation, counted from the log of tests/sim/truth/probe_calls.c.
 
 Nothing here reads an event or shares code with cluster/judge/figures. Probes are samples, so each length comes as a pair of bounds.
 All times are in seconds.

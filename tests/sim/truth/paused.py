@@ -21,7 +21,7 @@ import pages  # noqa: E402
 import recount  # noqa: E402
 from claims import TIME, parse, same_time, within  # noqa: E402
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 PROGRAM = os.environ.get("REHOME", ROOT / "rehome")
 PAUSES_S = (0.9, 2.5)
 AS_IN_README = (rf"sub1 was killed\. 64 phones and gateways were out of service for up to {TIME}; \d+ kept \w+ call\. "

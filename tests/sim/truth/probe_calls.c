@@ -1,7 +1,7 @@
 /* probe_calls: makes the command try, in every simulation, what a user would try. Each phone
  * without an agent dials a number that nobody has, and each agent asks to be logged in. The
  * results, the faults and the fleet's call log go to the file $REHOME_PROBE_LOG, from which
- * tests/truth/naive.py counts the figures without reading any event.
+ * tests/sim/truth/naive.py counts the figures without reading any event.
  *
  * The linker routes the command's calls of sim_world_X to __wrap_sim_world_X. Each line is
  *

@@ -21,7 +21,7 @@ import naive  # noqa: E402
 import pages  # noqa: E402
 import recount  # noqa: E402
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+ROOT = str(Path(__file__).resolve().parents[3])
 PROGRAM = os.environ.get("REHOME_PROBED", f"{ROOT}/build/release/cluster/command/rehome-probed")
 
 # A seed takes these in turn: one fault, a few, and overlapping ones that may break the quorum.
@@ -125,7 +125,7 @@ def falsified(verdict, page, key, ms):
 def check_plants(_):
     """A subscriber without a lease refuses every call for seconds, and its devices have no backup."""
     with tempfile.TemporaryDirectory() as folder:
-        small = (Path(__file__).parents[2] / "deploy/topologies/small.yaml").read_text()
+        small = (Path(__file__).parents[3] / "deploy/topologies/small.yaml").read_text()
         site = Path(folder, "no-backup.yaml")
         site.write_text(small.replace("members: [sub1, sub2]", "members: [sub1]"))
         arguments = ["chaos", "--backend", "sim", "--topology", str(site), "--seed", "7", "--duration", "5s"]

@@ -10,7 +10,7 @@ from typing import Any
 
 from recount import Json
 
-PROGRAM = os.environ.get("REHOME", str(Path(__file__).resolve().parents[2] / "rehome"))
+PROGRAM = os.environ.get("REHOME", str(Path(__file__).resolve().parents[3] / "rehome"))
 GONE = ("absent", "down", "hung")
 
 Views = dict[str, Json]  # the figures that each view shows

@@ -1,4 +1,4 @@
-// node tests/web/bench.cjs [live] [classroom] [course]: the figures of the page in docs/development/performance.md. `live` needs 2 GB of disk.
+// node tests/system/browser/bench.cjs [live] [classroom] [course]: the figures of the page in docs/development/performance.md. `live` needs 2 GB of disk.
 const { execFileSync } = require("node:child_process");
 const { mkdirSync, readFileSync } = require("node:fs");
 const { classroom, stage, visit } = require("./stage.cjs");

@@ -6,7 +6,7 @@ const { pathToFileURL } = require("node:url");
 const { classroom, makeHome, offline } = require("./stage.cjs");
 const { courseUrl } = require("./walk.cjs");
 
-const root = join(__dirname, "../..");
+const root = join(__dirname, "../../..");
 const STEPS_MAX = 200;
 
 /** What a user does in the Raft view, with the mouse alone. */
@@ -251,7 +251,7 @@ test("as the guide says, an entry survives its leader if one copy arrives, and i
   ));
 
 test("nine nodes fit 1280 by 720 without scrolling, and 400 pixels without scrolling sideways", () =>
-  classroom([join(root, "tests/sites/nine.yaml")], async (tools) => {
+  classroom([join(root, "tests/data/topologies/nine.yaml")], async (tools) => {
     const { page, sees } = tools;
     const { on, stepUntil, withRole } = handsOf(tools);
     await on((await withRole("leader"))[0], "Kill");

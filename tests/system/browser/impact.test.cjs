@@ -5,7 +5,7 @@ const { join } = require("node:path");
 const { test } = require("node:test");
 const { makeHome, visit } = require("./stage.cjs");
 
-const read = (name) => readFileSync(join(__dirname, "..", name), "utf8");
+const read = (name) => readFileSync(join(__dirname, "../..", name), "utf8");
 const sheets = async (page) =>
   (await page.pdf({ preferCSSPageSize: true })).toString("latin1").match(/\/Type \/Page\b/g).length;
 
@@ -83,7 +83,7 @@ async function fits(page, json) {
   return text;
 }
 
-for (const name of ["impact/one-server.yaml", "impact/two-places.yaml", "published/designs/one-carrier-room.yaml"]) {
+for (const name of ["sim/impact/one-server.yaml", "sim/impact/two-places.yaml", "sim/published/designs/one-carrier-room.yaml"]) {
   test(`the summary of ${name} fits one sheet`, () => study(read(name), fits));
 }
 

@@ -1,4 +1,4 @@
-// node tests/web/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
+// node tests/system/browser/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
 // With a second argument `impact`, `classroom` or `call`, it makes only that picture, which needs neither.
 // With `steps [LAST_LESSON]`, it makes one of each step of docs/classroom.html, or of the file $COURSE.
 const { execFileSync } = require("node:child_process");
@@ -110,7 +110,7 @@ async function call({ page, rehome }) {
 /** The first sheet of an impact page, as it prints. */
 async function impact() {
   const { home, rehome } = makeHome();
-  const study = rehome("impact", join(__dirname, "../published/designs/one-carrier-room.yaml"));
+  const study = rehome("impact", join(__dirname, "../../sim/published/designs/one-carrier-room.yaml"));
   const shoot = async ({ page }) => {
     await page.emulateMedia({ media: "print" });
     await page.addStyleTag({ content: ".sheet { padding: 24px }" });

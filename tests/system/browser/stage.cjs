@@ -5,9 +5,9 @@ const { mkdtempSync, rmSync } = require("node:fs");
 const { tmpdir } = require("node:os");
 const { join } = require("node:path");
 const { createInterface } = require("node:readline");
-const { chromium } = require("../../build/web/node_modules/playwright-core");
+const { chromium } = require("../../../build/web/node_modules/playwright-core");
 
-const program = join(__dirname, "../../build/release/cluster/command/rehome");
+const program = join(__dirname, "../../../build/release/cluster/command/rehome");
 exports.program = program;
 
 /** Calls `play` with the page at `url`. An error of the page, or a breach of its policy, fails it. */

@@ -181,7 +181,7 @@ test("a scenario is started and watched, and two runs stand side by side at thei
 
 test("names that contain HTML are shown as text, and every view fits a phone screen", () => {
   const hostile = (home) => {
-    const text = readFileSync(join(__dirname, "../../deploy/topologies/small.yaml"), "utf8");
+    const text = readFileSync(join(__dirname, "../../../deploy/topologies/small.yaml"), "utf8");
     writeFileSync(
       join(home, "site.yaml"),
       text.replace("name: small", 'name: "<script>alert(1)"').replaceAll(": home", ': "<img src=x onerror=alert(2)>"'),

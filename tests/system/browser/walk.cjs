@@ -2,7 +2,7 @@
 const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
 
-exports.courseUrl = pathToFileURL(process.env.COURSE ?? join(__dirname, "../../docs/classroom.html")).href;
+exports.courseUrl = pathToFileURL(process.env.COURSE ?? join(__dirname, "../../../docs/classroom.html")).href;
 
 /** In the page: the step on the screen, once it stands still and is not `before`. */
 function settled(before) {

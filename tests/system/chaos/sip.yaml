@@ -1,4 +1,4 @@
-# The site of tests/chaos/sip: 200 SIP phones beside 100 simulated ones.
+# The site of tests/system/chaos/sip: 200 SIP phones beside 100 simulated ones.
 name: sip-chaos
 profile: lab
 

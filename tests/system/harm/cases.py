@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 from typing import Any
 
-CHECKOUT = Path(__file__).resolve().parents[2]
+CHECKOUT = Path(__file__).resolve().parents[3]
 SMALL = "up --topology small --calls-per-second 0 --listen 0"
 TIMEOUT_S = 180
 

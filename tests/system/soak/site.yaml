@@ -1,4 +1,4 @@
-# The site of tests/soak/run: simulated phones, SIP phones on real sockets, and a CTI Server with rehome's own clients.
+# The site of tests/system/soak/run: simulated phones, SIP phones on real sockets, and a CTI Server with rehome's own clients.
 name: soak
 profile: lab
 

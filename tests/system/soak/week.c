@@ -2,7 +2,7 @@
  * chaos at each full hour. Each hour is judged and then trimmed, as the disk budget does it
  * (ADR 0038). docs/development/testing.md has the rules. Exits with 1 at the first thing that is
  * wrong. */
-#include "tests/soak/week.h"
+#include "tests/system/soak/week.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_phases.h"

@@ -1,6 +1,6 @@
-/* week: the parts of tests/soak/week that look into the simulated processes. */
-#ifndef TESTS_SOAK_WEEK_H
-#define TESTS_SOAK_WEEK_H
+/* week: the parts of tests/system/soak/week that look into the simulated processes. */
+#ifndef TESTS_SYSTEM_SOAK_WEEK_H
+#define TESTS_SYSTEM_SOAK_WEEK_H
 
 #include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_world.h"

@@ -1,4 +1,4 @@
-# The site of tests/soak/week. Heartbeats take most of a simulation's time, and the profile `slow` has the fewest.
+# The site of tests/system/soak/week. Heartbeats take most of a simulation's time, and the profile `slow` has the fewest.
 name: week
 profile: slow
 

@@ -1,4 +1,4 @@
-#include "tests/soak/week.h"
+#include "tests/system/soak/week.h"
 
 #include "node/edge/sip/sip_call.h"
 #include "node/process/fleet.h"

@@ -1,10 +1,10 @@
 #!/usr/bin/env bats
-# Tests that tests/stub/run must find, and two that are sound.
+# Tests that tests/meta/stub/run must find, and two that are sound.
 
-load ../../command/helper
+load ../../../command/helper
 
 setup() {
-    BATS_TEST_DIRNAME=$BATS_TEST_DIRNAME/.. rehome_find
+    BATS_TEST_DIRNAME=$BATS_TEST_DIRNAME/../.. rehome_find
 }
 
 @test "sound" {

@@ -1,6 +1,6 @@
 /* packed: writes files and archives into a test's folder, and removes it with its subfolders. */
-#ifndef TESTS_UNIT_CONTROL_PACKED_H
-#define TESTS_UNIT_CONTROL_PACKED_H
+#ifndef TESTS_UNIT_CLUSTER_SITE_PACKED_H
+#define TESTS_UNIT_CLUSTER_SITE_PACKED_H
 
 #include "tests/unit/support/folder.h"
 

@@ -1,7 +1,7 @@
 #include "cluster/site/bundle.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/text.h"
-#include "tests/unit/control/packed.h"
+#include "tests/unit/cluster/site/packed.h"
 
 static struct folder folder;
 static char error[512];

@@ -1,7 +1,7 @@
 #include "cluster/site/cdr.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/text.h"
-#include "tests/unit/control/packed.h"
+#include "tests/unit/cluster/site/packed.h"
 
 #define NINE 1772442000u /* 2026-03-02 09:00 UTC */
 #define HOUR 3600u

@@ -12,7 +12,7 @@
 
 #define ERRORS_MAX 8192
 #define DEFAULT    "deploy/topologies/default.yaml"
-#define BAD        "tests/unit/config/topology/bad"
+#define BAD        "tests/unit/node/config/topology/bad"
 #define GOOD       "deploy/topologies"
 #define PATH_SIZE  512
 

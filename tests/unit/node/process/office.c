@@ -1,4 +1,4 @@
-#include "tests/unit/process/office.h"
+#include "tests/unit/node/process/office.h"
 
 #include "node/base/directory.h"
 #include "node/base/minmax.h"

@@ -2,8 +2,8 @@
  * CTI Manager, over one registry), a PG side at the second node, a controller and a fleet. The test
  * acts as the operator. Messages are delivered in order and at once, and time passes only when the
  * test advances it. */
-#ifndef TESTS_UNIT_PROCESS_OFFICE_H
-#define TESTS_UNIT_PROCESS_OFFICE_H
+#ifndef TESTS_UNIT_NODE_PROCESS_OFFICE_H
+#define TESTS_UNIT_NODE_PROCESS_OFFICE_H
 
 #include "node/process/fleet.h"
 #include "node/process/icm.h"

@@ -1,6 +1,6 @@
 /* Every verb of `rehome phone` and `rehome agent` in every state, in a whole contact centre. */
 #include "node/process/fleet_order.h"
-#include "tests/unit/process/office.h"
+#include "tests/unit/node/process/office.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

@@ -1,5 +1,6 @@
 /* Compares the registry with a model of its rules, on random commands around its present values.
- * Simulated nodes seldom send a command that must be refused, so tests/mutants runs this too. */
+ * Simulated nodes seldom send a command that must be refused, so tests/meta/mutants runs this
+ * too. */
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/rand.h"

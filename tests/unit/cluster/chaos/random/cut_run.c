@@ -1,4 +1,4 @@
-#include "tests/unit/control/cut_run.h"
+#include "tests/unit/cluster/chaos/random/cut_run.h"
 
 #include "cluster/judge/recording/carried_events.h"
 #include "cluster/judge/recording/save.h"

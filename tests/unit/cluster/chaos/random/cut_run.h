@@ -1,6 +1,6 @@
 /* cut_run: judges a history as its run file would be judged, in pieces or after trims. */
-#ifndef TESTS_UNIT_CONTROL_CUT_RUN_H
-#define TESTS_UNIT_CONTROL_CUT_RUN_H
+#ifndef TESTS_UNIT_CLUSTER_CHAOS_RANDOM_CUT_RUN_H
+#define TESTS_UNIT_CLUSTER_CHAOS_RANDOM_CUT_RUN_H
 
 #include "cluster/judge/recording/judged.h"
 

@@ -1,4 +1,4 @@
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/recording/external_faults.h"
 #include "node/base/memory.h"

@@ -2,8 +2,8 @@
  *
  * Each kind of damage begins at an event, its site. It refuses a site at which the invariant's
  * premise does not hold, because the change would then be no violation. */
-#ifndef TESTS_UNIT_CONTROL_DAMAGE_H
-#define TESTS_UNIT_CONTROL_DAMAGE_H
+#ifndef TESTS_UNIT_CLUSTER_CHAOS_RANDOM_DAMAGE_H
+#define TESTS_UNIT_CLUSTER_CHAOS_RANDOM_DAMAGE_H
 
 #include "cluster/judge/check/history/history.h"
 #include "node/base/rand.h"

@@ -1,5 +1,5 @@
 /* Damage that loses a caller to an agent who cannot answer. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "node/base/event_values.h"
 #include "node/base/rona.h"

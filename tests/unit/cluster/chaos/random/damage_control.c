@@ -1,5 +1,5 @@
 /* Damage to the PG pair, the controller, and the lives of processes. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/expect.h"

@@ -4,7 +4,7 @@ name: damage-cuts
 number: 0
 title: Rare faults on a site with a branch
 backends: [sim]
-topology: tests/unit/control/damage_branch.yaml
+topology: tests/unit/cluster/chaos/random/damage_branch.yaml
 partition: [refuse, islands]
 lookups: 1
 writes: 2

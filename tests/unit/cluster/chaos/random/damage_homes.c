@@ -1,5 +1,5 @@
 /* Damage to the moves of phones, to their calls, and to their agents. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/expected_service.h"

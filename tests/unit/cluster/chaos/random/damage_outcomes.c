@@ -1,5 +1,5 @@
 /* Damage to what people got: talks, calls, keys, agents and the content of records. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"

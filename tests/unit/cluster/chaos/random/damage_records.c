@@ -1,5 +1,5 @@
 /* Damage to call records, and to what CTI clients are sent. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/sip_history.h"

@@ -1,5 +1,5 @@
 /* Damage to registrations, lookups, replicas and Raft. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/island_claims.h"

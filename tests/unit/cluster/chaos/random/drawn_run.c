@@ -1,4 +1,4 @@
-#include "tests/unit/control/drawn_run.h"
+#include "tests/unit/cluster/chaos/random/drawn_run.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/scenario/scenario_entries.h"

@@ -1,6 +1,6 @@
 /* drawn_run: the scenarios on which the tests of trims and of damage judge runs. */
-#ifndef TESTS_UNIT_CONTROL_DRAWN_RUN_H
-#define TESTS_UNIT_CONTROL_DRAWN_RUN_H
+#ifndef TESTS_UNIT_CLUSTER_CHAOS_RANDOM_DRAWN_RUN_H
+#define TESTS_UNIT_CLUSTER_CHAOS_RANDOM_DRAWN_RUN_H
 
 #include "cluster/chaos/scenario/scenario.h"
 

@@ -4,9 +4,9 @@
  *
  * REHOME_DAMAGE_SEEDS=A..B plays other seeds, as `./check --long damage` does.
  * REHOME_DAMAGE_ONLY="TCD-1, media pauses" chooses kinds by their check or their name. */
-#include "tests/unit/control/cut_run.h"
-#include "tests/unit/control/damage.h"
-#include "tests/unit/control/drawn_run.h"
+#include "tests/unit/cluster/chaos/random/cut_run.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
+#include "tests/unit/cluster/chaos/random/drawn_run.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_phases.h"
@@ -255,7 +255,8 @@ static void damage_seed(struct measurement *m, uint64_t seed)
     }
 
     struct scenario *s = NULL;
-    assert_int_equal(scenario_file_load("tests/unit/control/damage_cuts.yaml", stderr, &s), ERR_OK);
+    assert_int_equal(
+        scenario_file_load("tests/unit/cluster/chaos/random/damage_cuts.yaml", stderr, &s), ERR_OK);
     s->partition[0] = s->partition[seed % 2];
     snprintf(m->run, sizeof m->run, "damage_cuts.yaml seed %llu%s", (unsigned long long)seed,
              exact ? "" : " with slack");
@@ -266,8 +267,9 @@ static void damage_seed(struct measurement *m, uint64_t seed)
 static void damage_sip_agents(struct measurement *m, uint64_t seed)
 {
     struct scenario *s = NULL;
-    assert_int_equal(scenario_file_load("tests/unit/control/damage_agents.yaml", stderr, &s),
-                     ERR_OK);
+    assert_int_equal(
+        scenario_file_load("tests/unit/cluster/chaos/random/damage_agents.yaml", stderr, &s),
+        ERR_OK);
     snprintf(m->run, sizeof m->run, "damage_agents.yaml seed %llu", (unsigned long long)seed);
 
     m->only = "AGT-2";

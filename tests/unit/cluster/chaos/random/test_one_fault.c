@@ -3,7 +3,7 @@
  * and again with the slack of real clocks.
  *
  * REHOME_ONE_FAULT_SEEDS=A..B plays other seeds. */
-#include "tests/unit/control/damage.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_file.h"

@@ -2,9 +2,9 @@
  * are judged three times: whole, in pieces of a random size, and after trims at random moments.
  *
  * REHOME_PIECES_SEEDS=A..B plays other seeds. */
-#include "tests/unit/control/cut_run.h"
-#include "tests/unit/control/damage.h"
-#include "tests/unit/control/drawn_run.h"
+#include "tests/unit/cluster/chaos/random/cut_run.h"
+#include "tests/unit/cluster/chaos/random/damage.h"
+#include "tests/unit/cluster/chaos/random/drawn_run.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_phases.h"

@@ -374,8 +374,9 @@ TEST(test_plants__the_events_alone_show_bugs_of_replication)
                 {PLANT_DELETE_LOCAL, "REG-5"},
                 {PLANT_RESTORE_SILENT, "REG-5"}};
     struct scenario *s = NULL;
-    assert_int_equal(scenario_file_load("tests/unit/control/replication_faults.yaml", stderr, &s),
-                     ERR_OK);
+    assert_int_equal(
+        scenario_file_load("tests/unit/cluster/chaos/random/replication_faults.yaml", stderr, &s),
+        ERR_OK);
 
     for (size_t i = 0; i < sizeof bugs / sizeof bugs[0]; i++) {
         uint64_t seed = 1;
@@ -387,14 +388,14 @@ TEST(test_plants__the_events_alone_show_bugs_of_replication)
     scenario_file_free(&s);
 }
 
-/* -- Published bugs. tests/chaos/plants has those that only real processes can have. -- */
+/* -- Published bugs. tests/system/chaos/plants has those that only real processes can have. -- */
 
 static void expect_broken_rule(enum plant plant, const char *scenario, enum audit_scope audit,
                                const char *rule)
 {
     char path[SCENARIO_PATH_LEN];
     struct scenario *s = NULL;
-    snprintf(path, sizeof path, "tests/chaos/published/%s.yaml", scenario);
+    snprintf(path, sizeof path, "tests/system/chaos/published/%s.yaml", scenario);
     assert_int_equal(scenario_file_load(path, stderr, &s), ERR_OK);
     snprintf(path, sizeof path, "deploy/topologies/%.20s.yaml", s->topology);
     memcpy(s->topology, path, sizeof path);

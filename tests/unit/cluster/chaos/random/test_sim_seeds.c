@@ -1,4 +1,5 @@
-/* Checks the scenarios that `rehome sim` draws from seeds, and replays those in tests/regress. */
+/* Checks the scenarios that `rehome sim` draws from seeds, and replays those in
+ * tests/sim/regress. */
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
@@ -12,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define CASES "tests/regress/cases/*.yaml"
+#define CASES "tests/sim/regress/cases/*.yaml"
 
 static struct sim_outcome outcome;
 

@@ -2,8 +2,8 @@
  * cluster with a small budget would judge them: a cut every few seconds, whatever is going on.
  *
  * REHOME_TRIM_SEEDS=A..B plays other seeds. */
-#include "tests/unit/control/cut_run.h"
-#include "tests/unit/control/drawn_run.h"
+#include "tests/unit/cluster/chaos/random/cut_run.h"
+#include "tests/unit/cluster/chaos/random/drawn_run.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_sim.h"

@@ -1,7 +1,7 @@
 /* good_icm: a good run (good_run.h) of a cluster with a duplexed central controller, in which icma
  * is the enabled side. */
-#ifndef TESTS_UNIT_CHECK_GOOD_ICM_H
-#define TESTS_UNIT_CHECK_GOOD_ICM_H
+#ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_GOOD_ICM_H
+#define TESTS_UNIT_CLUSTER_JUDGE_CHECK_GOOD_ICM_H
 
 #include "tests/unit/support/good_run.h"
 

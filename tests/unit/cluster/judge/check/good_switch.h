@@ -3,8 +3,8 @@
  *
  * The cluster is that of good_run.h. At the fault 5001 talks, 5003 is in wrap-up, and 5009 and 5010
  * are on a break; 5004 later gets a call through the new side. */
-#ifndef TESTS_UNIT_CHECK_GOOD_SWITCH_H
-#define TESTS_UNIT_CHECK_GOOD_SWITCH_H
+#ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_GOOD_SWITCH_H
+#define TESTS_UNIT_CLUSTER_JUDGE_CHECK_GOOD_SWITCH_H
 
 #include "tests/unit/support/good_run.h"
 

@@ -1,6 +1,6 @@
 /* ledger_fixture: the good run with a second fault, and the legs and rows around it. */
-#ifndef TESTS_UNIT_CHECK_LEDGER_FIXTURE_H
-#define TESTS_UNIT_CHECK_LEDGER_FIXTURE_H
+#ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_LEDGER_FIXTURE_H
+#define TESTS_UNIT_CLUSTER_JUDGE_CHECK_LEDGER_FIXTURE_H
 
 #include "cluster/judge/check/ledger/ledger.h"
 

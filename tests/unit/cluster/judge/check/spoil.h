@@ -1,7 +1,7 @@
 /* spoil: ways to spoil the good run (good_run.h). Each violates a promise that scenarios 1 and 3
  * share. */
-#ifndef TESTS_UNIT_CHECK_SPOIL_H
-#define TESTS_UNIT_CHECK_SPOIL_H
+#ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_SPOIL_H
+#define TESTS_UNIT_CLUSTER_JUDGE_CHECK_SPOIL_H
 
 void spoil_an_idle_phone_on_the_wrong_node(void);
 void spoil_a_slow_gateway(void);

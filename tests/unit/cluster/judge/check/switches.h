@@ -1,7 +1,7 @@
 /* switches: a run in which the active PG side dies again and again. Each time the other side takes
  * over, and the dead side restarts and syncs as its standby. */
-#ifndef TESTS_UNIT_CHECK_SWITCHES_H
-#define TESTS_UNIT_CHECK_SWITCHES_H
+#ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_SWITCHES_H
+#define TESTS_UNIT_CLUSTER_JUDGE_CHECK_SWITCHES_H
 
 #include "tests/unit/support/good_run.h"
 

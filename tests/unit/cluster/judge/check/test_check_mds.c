@@ -1,4 +1,4 @@
-#include "tests/unit/check/good_icm.h"
+#include "tests/unit/cluster/judge/check/good_icm.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

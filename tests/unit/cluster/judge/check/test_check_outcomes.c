@@ -4,7 +4,7 @@
 #include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/event_values.h"
 
-#include "tests/unit/check/good_icm.h"
+#include "tests/unit/cluster/judge/check/good_icm.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/judge/check/ledger/custody.h"
 
-#include "tests/unit/check/ledger_fixture.h"
+#include "tests/unit/cluster/judge/check/ledger_fixture.h"
 
 #define KEY ((int64_t)4711 << 16)
 

@@ -1,6 +1,6 @@
 #include "cluster/judge/check/history/history.h"
 
-#include "tests/unit/check/switches.h"
+#include "tests/unit/cluster/judge/check/switches.h"
 #include "tests/unit/unit.h"
 
 #define SWITCHES 200

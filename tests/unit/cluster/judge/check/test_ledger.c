@@ -1,4 +1,4 @@
-#include "tests/unit/check/ledger_fixture.h"
+#include "tests/unit/cluster/judge/check/ledger_fixture.h"
 
 TEST(test_ledger__each_leg_of_a_good_run_gets_its_expected_class)
 {

@@ -1,4 +1,4 @@
-#include "tests/unit/check/ledger_fixture.h"
+#include "tests/unit/cluster/judge/check/ledger_fixture.h"
 
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/directory.h"

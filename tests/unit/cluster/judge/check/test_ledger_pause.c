@@ -1,5 +1,5 @@
 /* Tests of the ledger with paused processes, and with callers who wait at a route point. */
-#include "tests/unit/check/ledger_fixture.h"
+#include "tests/unit/cluster/judge/check/ledger_fixture.h"
 
 /* The caller's CallManager died, and the caller hung up before noticing. The PG sees only the
  * node's death. If another node had died, the PG would have seen the hang-up. */

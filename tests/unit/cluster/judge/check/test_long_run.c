@@ -3,7 +3,7 @@
 #include "cluster/judge/check/check.h"
 #include "cluster/judge/check/ledger/ledger.h"
 
-#include "tests/unit/check/switches.h"
+#include "tests/unit/cluster/judge/check/switches.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

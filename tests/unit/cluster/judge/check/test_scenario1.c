@@ -1,5 +1,5 @@
 #include "node/base/raft_timers.h"
-#include "tests/unit/check/spoil.h"
+#include "tests/unit/cluster/judge/check/spoil.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "tests/unit/check/good_switch.h"
+#include "tests/unit/cluster/judge/check/good_switch.h"
 #include "tests/unit/unit.h"
 
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "tests/unit/check/spoil.h"
+#include "tests/unit/cluster/judge/check/spoil.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 

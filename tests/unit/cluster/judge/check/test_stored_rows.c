@@ -1,6 +1,6 @@
 #include "cluster/judge/check/ledger/stored_rows.h"
 #include "node/base/wiped.h"
-#include "tests/unit/check/good_icm.h"
+#include "tests/unit/cluster/judge/check/good_icm.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

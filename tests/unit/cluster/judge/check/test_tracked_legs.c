@@ -3,7 +3,7 @@
 #include "cluster/judge/check/ledger/tracked_legs.h"
 #include "cluster/judge/check/ledger/truncated.h"
 
-#include "tests/unit/check/ledger_fixture.h"
+#include "tests/unit/cluster/judge/check/ledger_fixture.h"
 
 #include <stdlib.h>
 #include <string.h>

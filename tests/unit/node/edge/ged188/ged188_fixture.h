@@ -1,6 +1,6 @@
 /* ged188_fixture: a CTI Server with three agents, and a record of what it sends and asks. */
-#ifndef TESTS_UNIT_EDGE_GED188_FIXTURE_H
-#define TESTS_UNIT_EDGE_GED188_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_EDGE_GED188_GED188_FIXTURE_H
+#define TESTS_UNIT_NODE_EDGE_GED188_GED188_FIXTURE_H
 
 #include "node/config/topology_file.h"
 #include "node/edge/ged188/ged188_agents.h"

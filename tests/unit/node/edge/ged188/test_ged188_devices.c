@@ -1,6 +1,6 @@
-/* Reports of two nodes may overtake each other. tests/transcripts/cti has the order of one real
- * node, and these tests show that clients hear the same in the other order. */
-#include "tests/unit/edge/ged188_fixture.h"
+/* Reports of two nodes may overtake each other. tests/command/transcripts/cti has the order of one
+ * real node, and these tests show that clients hear the same in the other order. */
+#include "tests/unit/node/edge/ged188/ged188_fixture.h"
 
 struct report {
     enum device_event kind;

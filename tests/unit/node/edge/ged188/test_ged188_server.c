@@ -1,7 +1,7 @@
 /* The CTI Server alone: the tests play its clients, its driver and the PG role. */
 #include "node/base/rand.h"
 #include "node/process/node.h"
-#include "tests/unit/edge/ged188_fixture.h"
+#include "tests/unit/node/edge/ged188/ged188_fixture.h"
 
 TEST_WITH(test_ged188_server__a_wrong_open_request_is_refused_and_closed, set_up, NULL)
 {

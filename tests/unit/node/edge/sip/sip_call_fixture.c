@@ -1,4 +1,4 @@
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 #include "node/edge/sip/sip_preserved.h"
 #include "node/edge/sip/sip_probe.h"

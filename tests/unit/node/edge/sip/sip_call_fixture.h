@@ -1,8 +1,8 @@
 /* sip_call_fixture: three real CallManagers, each with its real SIP edge, and user agents that a
  * test plays by hand. Phones 1001 to 1004 are SIP phones, the others are in a fleet, and the
  * gateway is a trunk with two channels. Everything is delivered at once and in order. */
-#ifndef TESTS_UNIT_EDGE_SIP_CALL_FIXTURE_H
-#define TESTS_UNIT_EDGE_SIP_CALL_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_EDGE_SIP_SIP_CALL_FIXTURE_H
+#define TESTS_UNIT_NODE_EDGE_SIP_SIP_CALL_FIXTURE_H
 
 #include "node/edge/sip/sip_call.h"
 #include "node/edge/sip/sip_call_hooks.h"

@@ -1,6 +1,6 @@
 /* sip_edge_fixture: three edges on the nodes of callmanager_fixture. Tests play the phones. */
-#ifndef TESTS_UNIT_EDGE_SIP_EDGE_FIXTURE_H
-#define TESTS_UNIT_EDGE_SIP_EDGE_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_EDGE_SIP_SIP_EDGE_FIXTURE_H
+#define TESTS_UNIT_NODE_EDGE_SIP_SIP_EDGE_FIXTURE_H
 
 #include "node/edge/sip/sip_edge.h"
 #include "node/edge/sip/sip_guard.h"

@@ -1,7 +1,7 @@
 /* Agents at SIP phones who cannot answer: they refuse, or are still in a preserved call. */
 #include "node/edge/sip/sip_preserved.h"
 #include "proto/codec.h"
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 /* -- Refusals. -- */
 

@@ -1,7 +1,7 @@
 /* Setting up and clearing calls of SIP phones, and their dialogs. */
 #include "node/edge/sip/sip_call_setup.h"
 #include "node/edge/sip/sip_trunk.h"
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 static void check_idle(void)
 {

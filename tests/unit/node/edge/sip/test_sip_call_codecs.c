@@ -1,6 +1,6 @@
 /* Codecs and DTMF between SIP phones, and with a fleet. */
 #include "proto/audio.h"
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 #define HEAD       "v=0\r\nc=IN IP4 127.0.2.1\r\nm=audio 4000 RTP/AVP "
 #define SEEDS      100

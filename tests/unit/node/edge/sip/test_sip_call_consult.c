@@ -1,5 +1,5 @@
 /* Consultations and attended transfers by a SIP phone: `a` calls `b`, which consults `c`. */
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 static struct ua *a, *b, *c;
 static struct ua_dialog first, second;

@@ -1,6 +1,6 @@
 /* Calls of SIP phones when a node dies. */
 #include "node/edge/sip/sip_probe.h"
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 TEST(test_sip_call_failover__the_survivor_gets_no_message_and_loses_its_features)
 {

@@ -1,6 +1,6 @@
 /* Calls of phones that change their port or connection, or restart. */
 #include "node/edge/sip/sip_call_dial.h"
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 static void answer_doubt(struct ua *u, uint32_t status)
 {

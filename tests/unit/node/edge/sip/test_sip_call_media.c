@@ -1,5 +1,5 @@
 /* Offers and answers, hold and transfer in calls of SIP phones. */
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 TEST(test_sip_call_media__an_invite_without_an_offer_gets_one_in_the_200)
 {

@@ -1,5 +1,5 @@
 /* The rules of RFC 3261, chapters 12 to 15, that no ordinary call shows. */
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 static void connect_trunk(struct ua *trunk, struct ua *b)
 {

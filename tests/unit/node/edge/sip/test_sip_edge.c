@@ -1,5 +1,5 @@
 /* The registrar, the login and bad input. */
-#include "tests/unit/edge/sip_edge_fixture.h"
+#include "tests/unit/node/edge/sip/sip_edge_fixture.h"
 
 /* ---- Registration ---- */
 

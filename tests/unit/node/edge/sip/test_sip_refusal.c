@@ -1,4 +1,4 @@
-#include "tests/unit/edge/sip_edge_fixture.h"
+#include "tests/unit/node/edge/sip/sip_edge_fixture.h"
 
 #define INVITE_FROM(user)                                                                \
     "INVITE sip:1@a SIP/2.0\r\n" VIA "From: <sip:" user "@a>;tag=f\r\nTo: <sip:1@a>\r\n" \

@@ -1,4 +1,4 @@
-#include "tests/unit/edge/sip_edge_fixture.h"
+#include "tests/unit/node/edge/sip/sip_edge_fixture.h"
 
 static struct sip_transaction_id send_request(enum sip_method method)
 {

@@ -1,5 +1,5 @@
 /* SIP trunks: calls through any node, channels, and OPTIONS. */
-#include "tests/unit/edge/sip_call_fixture.h"
+#include "tests/unit/node/edge/sip/sip_call_fixture.h"
 
 TEST(test_sip_trunk__a_call_waits_briefly_for_news_of_a_sip_phone_s_owner)
 {

@@ -1,7 +1,7 @@
 /* ctimanager_fixture: the CTI Manager of sub1 over a registry, and two PG sides, of which only side
  * A is wired to it. It records every message that the CTI Manager sends. */
-#ifndef TESTS_UNIT_ROLE_CTIMANAGER_FIXTURE_H
-#define TESTS_UNIT_ROLE_CTIMANAGER_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_ROLE_CTIMANAGER_CTIMANAGER_FIXTURE_H
+#define TESTS_UNIT_NODE_ROLE_CTIMANAGER_CTIMANAGER_FIXTURE_H
 
 #include "node/base/directory.h"
 #include "node/base/minmax.h"

@@ -1,4 +1,4 @@
-#include "tests/unit/role/ctimanager_fixture.h"
+#include "tests/unit/node/role/ctimanager/ctimanager_fixture.h"
 
 static void device_event(struct cluster *c, uint32_t device, uint32_t epoch, uint64_t call)
 {

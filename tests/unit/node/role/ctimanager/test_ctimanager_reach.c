@@ -1,5 +1,5 @@
 /* reach: the count of its pair's reachable devices that a PG side gets in provider_reach. */
-#include "tests/unit/role/ctimanager_fixture.h"
+#include "tests/unit/node/role/ctimanager/ctimanager_fixture.h"
 
 #include "node/base/directory.h"
 #include "node/role/ctimanager/reach.h"

@@ -2,7 +2,7 @@
  * were lost between the nodes. */
 #include "node/base/minmax.h"
 #include "node/base/rand.h"
-#include "tests/unit/role/ctimanager_fixture.h"
+#include "tests/unit/node/role/ctimanager/ctimanager_fixture.h"
 
 #define CALL(n) ((struct call_id){(UINT64_C(2) << 56) + (n)})
 

@@ -1,7 +1,7 @@
 /* icm_pair: both sides of a central controller in one test, with links that can be cut, disks that
  * lose uncommitted writes, and a clock that the test advances. */
-#ifndef TESTS_UNIT_ROLE_ICM_PAIR_H
-#define TESTS_UNIT_ROLE_ICM_PAIR_H
+#ifndef TESTS_UNIT_NODE_ROLE_ICM_ICM_PAIR_H
+#define TESTS_UNIT_NODE_ROLE_ICM_ICM_PAIR_H
 
 #include "node/role/icm/mds.h"
 

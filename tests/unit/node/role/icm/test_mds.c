@@ -1,7 +1,7 @@
 #include "node/role/icm/mds.h"
 
 #include "proto/record.h"
-#include "tests/unit/role/icm_pair.h"
+#include "tests/unit/node/role/icm/icm_pair.h"
 #include "tests/unit/unit.h"
 
 static struct pair pair;

@@ -1,4 +1,4 @@
-#include "tests/unit/role/icm_pair.h"
+#include "tests/unit/node/role/icm/icm_pair.h"
 #include "tests/unit/unit.h"
 
 static struct pair pair;

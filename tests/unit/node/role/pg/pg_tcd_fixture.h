@@ -1,8 +1,8 @@
 /* pg_tcd_fixture: an active PG side with ready agents, for the tests of its call records. */
-#ifndef TESTS_UNIT_ROLE_PG_TCD_FIXTURE_H
-#define TESTS_UNIT_ROLE_PG_TCD_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_ROLE_PG_PG_TCD_FIXTURE_H
+#define TESTS_UNIT_NODE_ROLE_PG_PG_TCD_FIXTURE_H
 
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

@@ -1,4 +1,4 @@
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 
 #include "node/base/directory.h"
 #include "node/base/memory.h"

@@ -1,7 +1,7 @@
 /* pg_world: two PG sides in memory, with a fake CTI Manager for each, a fake controller, and links
  * that a test can cut. */
-#ifndef TESTS_UNIT_ROLE_PG_WORLD_H
-#define TESTS_UNIT_ROLE_PG_WORLD_H
+#ifndef TESTS_UNIT_NODE_ROLE_PG_PG_WORLD_H
+#define TESTS_UNIT_NODE_ROLE_PG_PG_WORLD_H
 
 #include "node/role/pg/pg.h"
 

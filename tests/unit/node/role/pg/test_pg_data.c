@@ -1,5 +1,5 @@
 #include "node/role/pg/opc_data.h"
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #define A 0

@@ -1,6 +1,6 @@
 /* Links of a PG side that go down and come back: what the side does during and after the outage,
  * and that the pair does not switch each time. */
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #define A    0

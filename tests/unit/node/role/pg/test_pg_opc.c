@@ -2,7 +2,7 @@
 #include "node/base/rand.h"
 #include "node/role/pg/opc.h"
 #include "node/role/pg/tcd.h"
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 /* A PG side whose process was stopped for a while, and which may have been replaced meanwhile. */
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #define A 0

@@ -1,5 +1,5 @@
 #include "node/base/directory.h"
-#include "tests/unit/role/pg_tcd_fixture.h"
+#include "tests/unit/node/role/pg/pg_tcd_fixture.h"
 
 static const struct device_id phone = {1};
 

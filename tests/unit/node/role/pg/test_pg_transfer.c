@@ -1,5 +1,5 @@
 /* The call records of consultations, transfers and conferences. */
-#include "tests/unit/role/pg_tcd_fixture.h"
+#include "tests/unit/node/role/pg/pg_tcd_fixture.h"
 
 #define CONSULT (CALL + 1)
 

@@ -1,5 +1,5 @@
 /* Side weight: which side of a PG pair is active when they do not reach the same. */
-#include "tests/unit/role/pg_world.h"
+#include "tests/unit/node/role/pg/pg_world.h"
 #include "tests/unit/unit.h"
 
 #define A    0

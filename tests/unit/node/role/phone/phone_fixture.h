@@ -1,7 +1,7 @@
 /* phone_fixture: one phone in a fake world, with sub1 and sub2 as its CallManager group. The tests
  * play the CallManagers; times are in milliseconds. */
-#ifndef TESTS_UNIT_ROLE_PHONE_FIXTURE_H
-#define TESTS_UNIT_ROLE_PHONE_FIXTURE_H
+#ifndef TESTS_UNIT_NODE_ROLE_PHONE_PHONE_FIXTURE_H
+#define TESTS_UNIT_NODE_ROLE_PHONE_PHONE_FIXTURE_H
 
 #include "node/role/phone/phone.h"
 #include "tests/unit/support/fake_world.h"

@@ -1,6 +1,6 @@
 /* phone: registration, failover and calls. Fall-back is in test_phone_fallback.c. */
 #include "node/base/directory.h"
-#include "tests/unit/role/phone_fixture.h"
+#include "tests/unit/node/role/phone/phone_fixture.h"
 
 TEST(test_phone__registers_with_the_first_member_of_its_group)
 {

@@ -1,5 +1,5 @@
 /* phone: the fall-back to an earlier member of its CallManager group. */
-#include "tests/unit/role/phone_fixture.h"
+#include "tests/unit/node/role/phone/phone_fixture.h"
 
 #include "node/base/directory.h"
 
