@@ -20,6 +20,7 @@ bare_system() {
     clone="$BATS_TEST_TMPDIR/clone" bin="$BATS_TEST_TMPDIR/bin" HOME="$BATS_TEST_TMPDIR/home"
     mkdir -p "$bin" "$HOME" "$clone"/{build/release/cluster/command,deploy/provision}
     cp "$root"/{rehome,demo,check} "$clone/"
+    install -D "$root/tests/steps.bash" "$clone/tests/steps.bash"
     cp -r "$root"/deploy/{cmake,container,scenarios} "$clone/deploy/"
 
     for tool in cat cut dirname grep id ln mkdir paste readlink rm sed sleep tail tr uname; do

@@ -1,5 +1,4 @@
-/* Checks the scenarios that `rehome sim` draws from seeds, and replays those in
- * tests/sim/regress. */
+/* Checks the scenarios that `rehome sim` draws from seeds. */
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
@@ -8,12 +7,9 @@
 
 #include "tests/unit/unit.h"
 
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define CASES "tests/sim/regress/cases/*.yaml"
 
 static struct sim_outcome outcome;
 
@@ -49,37 +45,6 @@ static struct scenario *printed_and_read(const struct scenario *s)
     assert_int_equal(scenario_file_parse("printed.yaml", text, stderr, &read), ERR_OK);
     free(text);
     return read;
-}
-
-/* Replay every third regression case, from `part` on, so that three processes share the work. */
-static void replay(size_t part)
-{
-    glob_t cases;
-    assert_int_equal(glob(CASES, 0, NULL, &cases), 0);
-    assert_true(cases.gl_pathc > part);
-
-    for (size_t i = part; i < cases.gl_pathc; i += 3) {
-        struct scenario *s = NULL;
-        assert_int_equal(scenario_file_load(cases.gl_pathv[i], stderr, &s), ERR_OK);
-        expect_pass(s);
-        scenario_file_free(&s);
-    }
-    globfree(&cases);
-}
-
-TEST(test_sim_seeds__regression_cases_pass_part_1)
-{
-    replay(0);
-}
-
-TEST(test_sim_seeds__regression_cases_pass_part_2)
-{
-    replay(1);
-}
-
-TEST(test_sim_seeds__regression_cases_pass_part_3)
-{
-    replay(2);
 }
 
 TEST(test_sim_seeds__nothing_fails_without_faults)

@@ -1,0 +1,166 @@
+# shellcheck shell=bash
+# The functions that the table in ./check names.
+#
+# shellcheck disable=SC2154 # the variables of ./check and tests/steps.bash
+
+jobs=$(nproc)
+
+# Some parts have a longer form.
+long=""
+[ "$scope" != --long ] || long=yes
+
+# Build a preset. The last line, which the summary shows, counts the objects.
+build() {
+    cmake --preset "$1" && cmake --build --preset "$1" -j "$jobs" && echo "$(find "build/$1" -name '*.o' | wc -l) objects"
+}
+
+packages() {
+    local lists
+    read -ra lists <<<"$(system_lists "$tools")"
+    [ "$plan" = install ] || { echo "the tools and libraries are there"; return; }
+    REHOME_NOTICES=8 deploy/provision/packages "${lists[@]}" && echo "of ${lists[*]#deploy/}"
+}
+
+# The unit tests of this build are compiled later, while the tests of real processes wait.
+# The lanes of --long would build side by side, so it builds all at once.
+build_release() {
+    cmake --preset release -DBUILD_TESTING=ON &&
+        cmake --build --preset release -j "$jobs" --target programs ${long:+all rehome-probed sip-phones} && ./rehome --version
+}
+build_unit_tests() { build release; }
+
+analysis() { tests/lint/cppcheck && tests/lint/tidy ${long:+--all}; }
+
+# ctest_over PRESET NAME OPTION...
+ctest_over() {
+    local results=$PWD/$logs/$2.xml total bad left status
+    ctest --preset "$1" -j "$jobs" "${@:3}" --output-junit "$results"
+    status=$?
+    total=$(grep -c '<testcase ' "$results")
+    bad=$(grep -c '<failure ' "$results")
+    left=$(grep -c '<skipped' "$results")
+    echo "$((total - bad - left)) passed, $bad failed, $left skipped"
+    return "$status"
+}
+
+unit_tests() { build_unit_tests && ctest_over release unit; }
+
+# These unit tests play whole clusters in virtual time, so they can run beside the tests that wait.
+seeded='^test_(damage|pieces|plants|sim_seeds|sim_raft)__'
+sanitized_tests() { ctest_over dev sanitizers --exclude-regex "$seeded"; }
+seeded_tests() {
+    # The parts `simulation` and `unit-tests` play such cases without the sanitizers.
+    local but=(--exclude-regex 'nothing_fails_without|killed_often|who_comes_back_takes|nothing_applied_is_lost|catch_99|pieces__also')
+    [ -z "$long" ] || but=()
+    ctest_over dev seeded --tests-regex "$seeded" "${but[@]}"
+}
+
+# bats_over FOLDER JOBS TAGS...: the tests that match one of the lists of TAGS. The tests of one file may share a cluster.
+bats_over() {
+    local tests status good bad left tags filters=()
+    for tags in "${@:3}"; do filters+=(--filter-tags "$tags"); done
+    tests=$(bats --formatter tap --timing "${filters[@]}" --jobs "$2" --no-parallelize-within-files --recursive "$1")
+    status=$?
+    echo "$tests"
+    left=$(grep -c '^ok .* # skip' <<<"$tests")
+    good=$(($(grep -c '^ok ' <<<"$tests") - left))
+    bad=$(grep -c '^not ok ' <<<"$tests")
+    echo "$good passed, $bad failed, $left skipped"
+    return "$status"
+}
+
+# Tests of real processes mostly wait. Those with the tag `computes` have no deadline, and fill the gaps.
+main_tests() { bats_over tests/command $((jobs + 1)) 'main,!long,!docs,!no-program'; }
+command_tests() { bats_over tests/command $((jobs + 1)) '!main,!long,!docs,!computes,!no-program'; }
+computing_tests() { bats_over tests/command "$jobs" '!main,!long,!docs,computes,!no-program'; }
+long_tests() { bats_over tests/command "$jobs" 'long,!docs,!no-program'; }
+doc_tests() { bats_over tests/command "$jobs" 'docs,!long,!no-program' ${long:+'docs,long,!no-program'}; }
+
+# With a stub in place of the program every test must fail, except those with the tag `no-program`, which must not call it.
+# The browser's tests are among them, and making the page installs their driver.
+stub() { page_source >/dev/null && tests/meta/stub/run; }
+
+sanitized_cases() { REHOME=$PWD/build/dev/cluster/command/rehome tests/sim/regress/run; }
+procedures() { tests/sim/procedures/run "1..${long:+2}10"; }
+harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 10; }
+
+# A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
+# seed prints the command that reproduces it.
+simulation() {
+    local commit fresh log=$logs/seeds status=0
+    commit=$(git rev-parse HEAD 2>/dev/null) || commit=0
+    fresh=$((16#${commit:0:7}))000
+
+    ./rehome sim --quiet --seeds 1..100 >"$log" || status=1
+    ./rehome sim --quiet --seeds 1..20 --profile lab --faults remove,replace,crash,hang,partition >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..20 --sip >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..20 --cti >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..20 --islands >>"$log" || status=1
+    ./rehome sim --quiet --seeds "$fresh..$((fresh + 4))" >>"$log" || status=1
+    cat "$log"
+    return "$status"
+}
+
+seeds() { ./rehome sim --quiet --seeds "$@"; }
+some_seeds() { seeds 1..5 --sip && seeds 1..5 --cti && seeds 1..5 --islands && seeds 1..20; }
+
+# Each version has 100,000 seeds of its own, so that a release test gives one result. tests/search plays new ones.
+first_seed() {
+    local major minor patch
+    IFS=. read -r major minor patch < <(sed -nE 's/^project\(rehome VERSION ([0-9.]+) .*/\1/p' CMakeLists.txt)
+    echo $((((major * 100 + minor) * 100 + patch) * 100000))
+}
+
+# release_seeds COUNT OPTION...
+release_seeds() { seeds "$(first_seed)..$(($(first_seed) + $1 - 1))" "${@:2}"; }
+member_seeds() { release_seeds "$1" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full; }
+release_lasting() { tests/sim/lasting/run.py --seed "$(first_seed)" "$@"; }
+
+# Random faults on real processes: two minutes on each of three sites, and a hard run.
+short_campaign() {
+    local folder site status=0
+    folder=$(mktemp -d "$PWD/build/campaign.XXXX")
+    for site in default duplex-icm five-nodes "small --hard"; do
+        # shellcheck disable=SC2086 # a name, and perhaps an option
+        REHOME_HOME=$folder ./rehome chaos --backend netns --seed "$(first_seed)" --duration 2m --topology $site || status=1
+    done
+    return "$status"
+}
+
+# Compare the reported figures of 200 chaos runs and 30 losses with probe calls and the call log.
+truth_over() { cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py "$1"; }
+truth() { truth_over "1..${long:+1}200"; }
+more_truth() { truth_over 201..400; }
+
+# with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
+with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/random/$1" 2>&1 | grep -Ev '^\[ *(OK|PASSED|RUN|=)'; }
+damage() { REHOME_DAMAGE_SEEDS=2001..2040 with_more_seeds test_damage; }
+one_fault() { REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault; }
+pieces() { REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces; }
+
+week() {
+    if [ -n "$long" ]; then tests/system/soak/week; else tests/system/soak/week 4; fi
+}
+
+published() { tests/sim/published/run ${long:+--long}; }
+
+page_source() { cluster/web/live/client/make --check; }
+# Making the page installs the driver of the browser.
+browser() { page_source && tests/system/browser/run ${long:+--long}; }
+
+# The tests that need these packages skip without them.
+more_packages() {
+    local obstacle="this system has no apt"
+    if ! command -v apt-get >/dev/null || ! obstacle=$(deploy/provision/packages --possible deploy/packages-long.txt); then
+        echo "skip: $obstacle"
+        return
+    fi
+    REHOME_NOTICES=8 deploy/provision/packages deploy/packages-long.txt && echo "of deploy/packages-long.txt"
+}
+
+containers() { tests/machines/container/run ${long:+--long}; }
+vagrant_docker() { tests/machines/vagrant/containers ${long:+--long}; }
+other_release() { tests/machines/debian/run ${long:+--long}; }
+upgrade() { tests/machines/packages/run --last; }
+machines() { bats_over tests/machines "$jobs"; }
+fuzz() { build fuzz && tests/fuzz/run 60; }
