@@ -134,3 +134,18 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     "$REHOME" impact cvp --profile lab --confirm cvp:cvp1 --quiet --json >"$json" || { jq -c .confirm "$json"; false; }
     holds '.confirm | .agrees and .figures.calls_preserved.measured > 0'
 }
+
+@test "callers who wait at a gateway when it fails do not count against the calm before" {
+    cd "$BATS_TEST_TMPDIR"
+    sed 's/agent_calls_per_second: .*/agent_calls_per_second: 6/' "$BATS_TEST_DIRNAME/../../deploy/topologies/cvp.yaml" >busy.yaml
+    cat >mine.yaml <<'END'
+name: mine
+title: A gateway fails while callers wait
+topology: busy.yaml
+faults:
+  - {at: 5s, for: 8s, fault: crash, target: sub1}
+  - {at: 20s, for: 5s, fault: entry, target: cube1}
+END
+    run -0 --separate-stderr "$REHOME" scenario run ./mine.yaml --backend sim --json --quiet
+    jq_true '.checks[] | select(.id == "CALL-4") | .verdict == "pass"' <<<"$output"
+}

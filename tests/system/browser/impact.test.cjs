@@ -83,7 +83,11 @@ async function fits(page, json) {
   return text;
 }
 
-for (const name of ["sim/impact/one-server.yaml", "sim/impact/two-places.yaml", "sim/published/designs/one-carrier-room.yaml"]) {
+for (const name of [
+  "sim/impact/one-server.yaml",
+  "sim/impact/two-places.yaml",
+  "sim/published/designs/one-carrier-room.yaml",
+]) {
   test(`the summary of ${name} fits one sheet`, () => study(read(name), fits));
 }
 

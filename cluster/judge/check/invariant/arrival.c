@@ -39,7 +39,10 @@ static enum verdict reach_agent(const struct calm *calm, const struct event *e,
     if (d->end == NULL || gave_up(d) || may_queue_be_full(calm->h, d->end->at.us)) {
         return VERDICT_INCONCLUSIVE;
     }
-    return VERDICT_FAIL;
+
+    /* A gateway that fails ends its calls at the very moment at which the calm ends. */
+    const int64_t after = d->end->at.us + TOLERANCE_TRANSIT_US;
+    return calm_during(calm, e->at.us, after) != NULL ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
 }
 
 static enum verdict reach_phone(const struct calm *calm, const struct event *e,
