@@ -1,4 +1,4 @@
-// What a run says at its end, in the same words and order as the terminal and the report.
+// What a run says at its end, in the same words and order as the report.
 import { Fragment } from "preact";
 import { address } from "./api";
 import type { Ending } from "./types";
@@ -59,7 +59,6 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
         <p key={i}>{text}</p>
       ))}
       {ending.lesson ? <LessonChecks lesson={ending.lesson} /> : <p class="cost">{ending.cost}</p>}
-      {ending.never && <p class="sub">{ending.never}</p>}
       <p class="sub">
         {ending.checks} {report("checks", "List them")}
       </p>

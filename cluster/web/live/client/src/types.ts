@@ -245,7 +245,6 @@ export interface Ending {
   programs: string[];
   cost: string;
   /** Missing in the verdicts of older releases. */
-  never?: string;
   checks: string;
   lesson?: {
     checks: { id: string; title: string; verdict: string; observed: string }[];
