@@ -21,13 +21,12 @@ packages() {
     REHOME_NOTICES=8 deploy/provision/packages "${lists[@]}" && echo "of ${lists[*]#deploy/}"
 }
 
-# The unit tests of this build are compiled later, while the tests of real processes wait.
-# The lanes of --long would build side by side, so it builds all at once.
-build_release() {
-    cmake --preset release -DBUILD_TESTING=ON &&
-        cmake --build --preset release -j "$jobs" --target programs ${long:+all rehome-probed sip-phones} && ./rehome --version
-}
-build_unit_tests() { build release; }
+build_targets() { cmake --preset release -DBUILD_TESTING=ON && cmake --build --preset release -j "$jobs" --target "$@"; }
+
+# The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
+# builds all at once.
+build_release() { build_targets programs ${long:+all rehome-probed sip-phones} && ./rehome --version; }
+build_unit_tests() { build_targets all; }
 
 analysis() { tests/lint/cppcheck && tests/lint/tidy ${long:+--all}; }
 
