@@ -328,6 +328,7 @@ struct source {
     char path[PATH_MAX];          /* absolute */
     char *text;                   /* with the changes from the options applied */
     size_t length;
+    bool inherits; /* the cluster has the state of an earlier life */
 };
 
 static int read_topology(const struct cluster_run_options *options,
@@ -473,6 +474,7 @@ static int inherit(const struct cluster_run_options *options, struct cluster *c,
     }
 
     const int code = follow_kept(options, last, c, source);
+    source->inherits = true;
     stored_state_free(&last);
     return code;
 }
@@ -596,7 +598,7 @@ static bool has_local_page_server(const struct cluster_run_options *options,
 
 /* The caller closes `*ret_operator`, also after an error. */
 static int start_processes(const struct cluster_run_options *options, struct cluster *c,
-                           int64_t began_us, struct operator_client **ret_operator)
+                           bool inherits, int64_t began_us, struct operator_client **ret_operator)
 {
     if (options->evict) {
         TRY(evict_others(c));
@@ -612,6 +614,8 @@ static int start_processes(const struct cluster_run_options *options, struct clu
     TRY(start_all(*ret_operator, c, options->wait));
     if (options->wait) {
         TRY(cluster_run_wait_healthy(*ret_operator, c, began_us, options->quiet));
+    }
+    if (options->wait && inherits) {
         err_ignore(leftovers_delete_keys(*ret_operator, c) == OUTCOME_DONE ? ERR_OK : ERR_IO,
                    "it was printed, and the cluster works all the same");
     }
@@ -621,7 +625,7 @@ static int start_processes(const struct cluster_run_options *options, struct clu
 }
 
 static int start_prepared(const struct cluster_run_options *options, struct cluster *c,
-                          int64_t began_us)
+                          bool inherits, int64_t began_us)
 {
     /* Left by a previous run of the cluster that did not end with `down`. */
     cluster_down_forget_pids(c);
@@ -630,7 +634,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     stop_time_forget(c);
 
     struct operator_client *o = NULL;
-    int code = start_processes(options, c, began_us, &o);
+    int code = start_processes(options, c, inherits, began_us, &o);
     operator_close(&o);
     if (code == OUTCOME_DONE && has_local_page_server(options, c)) {
         code = page_server_start(c);
@@ -662,7 +666,7 @@ int cluster_run_up(const struct workdir *h, const struct cluster_run_options *op
         workdir_sweep(h);
         code = prepare(options, ret, &source, &block);
         if (code == OUTCOME_DONE) {
-            code = start_prepared(options, ret, began_us);
+            code = start_prepared(options, ret, source.inherits, began_us);
         } else {
             (void)rmdir(ret->folder); /* succeeds only if it is empty */
         }
