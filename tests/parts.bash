@@ -132,7 +132,7 @@ truth() { truth_over "1..${long:+1}200"; }
 more_truth() { truth_over 201..400; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
-with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/random/$1" 2>&1 | grep -Ev '^\[ *(OK|PASSED|RUN|=)'; }
+with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | grep -Ev '^\[ *(OK|PASSED|RUN|=)'; }
 damage() { REHOME_DAMAGE_SEEDS=2001..2040 with_more_seeds test_damage; }
 one_fault() { REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault; }
 pieces() { REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces; }

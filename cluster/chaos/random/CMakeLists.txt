@@ -10,6 +10,9 @@ rehome_library(random
         sim_verdict.c
     USES runner)
 
+# A program finds the supplied topologies only from two folders below the build (bundled_files.c).
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
+
 # These play whole clusters in virtual time.
 rehome_test(sim_seeds USES random TIMEOUT 1200)
 rehome_test(damage USES damage TIMEOUT 1200)
