@@ -60,7 +60,7 @@ at: 2s, for: 0s, fault: hang, target: pga|not a duration
 at: 2s, for: 1s, fault: hang, target: pgx|no process or role
 at: 2s, for: 1s, fault: slow, sides: pga / rest|needs latency
 at: 2s, for: 1s, fault: slow, sides: pga / rest, loss: 5|is not a valid loss
-at: 2s, for: 1s, fault: crash, target: pga, skew: 3s|has no skew
+at: 2s, for: 1s, fault: crash, target: pga, skew: 3s|takes no field 'skew'
 at: 2s, for: 1s, fault: service_stop, target: sub2|needs service
 END
 }

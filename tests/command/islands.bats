@@ -49,7 +49,7 @@ provisional() { "$REHOME" registrations --json "${@:2}" | jq_true "[.registratio
 
     sed 's/within: 500ms/within: 8s/' deploy/lessons/split-brain.yaml >"$file"
     run -1 "$REHOME" sim --scenario "$file" --quiet
-    [[ "$output" == *"L9-RESETS: under islands, 0 devices were reset"* ]]
+    [[ "$output" == *"L9-RESETS: under islands, no device was reset as a duplicate"* ]]
 }
 
 # bats test_tags=computes

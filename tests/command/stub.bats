@@ -11,7 +11,7 @@ stub_run() {
 
 @test "tests/meta/stub/run reports a test that passes with a stub, and a test that fails without calling the stub" {
     run -1 stub_run
-    diff - <(echo "${output//not ok tests\/stub\/planted\/vacuous.bats: /}" | sort) <<'END'
+    diff - <(echo "${output//not ok tests\/meta\/stub\/planted\/vacuous.bats: /}" | sort) <<'END'
 1 passed, 3 failed, 0 skipped
 accepts no output: passes with the stub that exits with 0
 accepts no output: passes with the stub that exits with 70

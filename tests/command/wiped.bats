@@ -26,6 +26,13 @@ all_vote() {
     for name in pub sub1 sub2; do eventually 30 test ! -e "$procs/$name/abstains"; done
 }
 
+# The voters commit the change without sub2, which may hear of it later.
+all_applied() { rehome raft --json | jq_true '[.nodes[].applied] | unique | length == 1'; }
+demote_sub2() {
+    rehome raft demote sub2 --quiet
+    eventually 20 all_applied
+}
+
 wipe() {
     local name
     rehome kill "$@" --no-wait --quiet
@@ -142,7 +149,7 @@ wipe() {
 
 @test "if only a standby has kept its disk, start, status and up name the way out" {
     rehome up --topology small --calls-per-second 0 --quiet
-    rehome raft demote sub2 --quiet
+    demote_sub2
     rehome forward 1040 1041 --node sub2 --quiet
     wipe pub sub1
     run -69 rehome start pub sub1
@@ -158,7 +165,7 @@ wipe() {
 
 @test "a run that ends while most voters are still without a log blames their disks" {
     rehome up --topology small --calls-per-second 0 --quiet
-    rehome raft demote sub2 --quiet
+    demote_sub2
     wipe pub sub1
     run -69 rehome start pub sub1
     run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
