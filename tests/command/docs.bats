@@ -54,6 +54,8 @@ page() {
 
     printf '%s\n' 'healthy in 12.1 s' 'more' '' 'Phones were out for 1.21 s. No' 'record is missing.' >printed
     run -0 compare
+    sed -i 's/out for/& up to/' printed
+    run -0 compare
     sed -i 's/No$/One/' printed
     run -1 compare
     [[ "$output" == *"page.md:7: ./demo does not print: ms. No record is missing."* ]]

@@ -58,6 +58,7 @@ def shape(line):
     """Mask the values that differ from run to run, and split the line at ellipses."""
     line = re.sub(r"[0-9a-f]{16}", "#", line)
     line = re.sub(r"[0-9]+([.:][0-9]+)*", "#", line)
+    line = line.replace("for up to #", "for #")  # one outage or several
     for one, many in PLURALS:
         line = one.sub(many, line)
     return [" ".join(part.split()) for part in line.split("…")]
