@@ -6,6 +6,7 @@
 #include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/tolerance.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -155,6 +156,27 @@ static void note_served(struct queues *q, const struct event *e)
     add_chance(q, (struct chance){number->skill, d.waited_until, e->at.us});
 }
 
+/* A phone may refuse a routed call without ringing, and its caller then joins the end of the queue.
+ * Returns that moment, or else `until`. */
+static int64_t first_wait_until(const struct history *h, struct call_id call, int64_t until)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    bool offered = false;
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind != EVENT_ROUTED || !call_id_eq(e->call, call)) {
+            continue;
+        }
+
+        if (offered && event_routed_how(e) == ROUTE_QUEUED) {
+            return e->at.us;
+        }
+        offered = event_routed_how(e) == ROUTE_LABEL;
+    }
+    return until;
+}
+
 static void judge_caller(struct queues *q, const struct event *e)
 {
     const struct history *h = q->h;
@@ -165,11 +187,12 @@ static void judge_caller(struct queues *q, const struct event *e)
     }
 
     const struct device_id point = topology_number(h->topology, e->text);
+    const int64_t waited_until = first_wait_until(h, e->call, d.waited_until);
     const struct calm_period *end = q->calm.periods + q->calm.n;
     for (const struct calm_period *p = calm_after(&q->calm, e->at.us);
-         p < end && p->from < d.waited_until; p++) {
+         p < end && p->from < waited_until; p++) {
         const int64_t from = max(e->at.us, p->from);
-        const int64_t until = min(d.waited_until, p->until);
+        const int64_t until = min(waited_until, p->until);
         if (calm_has_pair(&q->calm, p, number->pair) &&
             proc_set_has(p->nodes, call_id_owner(e->call)) &&
             calm_serves(&q->calm, p, point, from, until) &&
