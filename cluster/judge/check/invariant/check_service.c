@@ -148,9 +148,10 @@ static const struct history_leg *plain_leg(const struct users *s, const struct c
         }
 
         parties++;
+        const int64_t since = max(at - TOLERANCE_KEY_US, leg->begin_us + 1);
         if (device_id_eq(leg->device, press->device)) {
             own = leg;
-        } else if (consultation_leg(h, leg, at - TOLERANCE_KEY_US, at + TOLERANCE_KEY_US) != NULL) {
+        } else if (consultation_leg(h, leg, since, at + TOLERANCE_KEY_US) != NULL) {
             return NULL;
         }
     }

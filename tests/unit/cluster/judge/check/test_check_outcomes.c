@@ -240,6 +240,21 @@ TEST(test_check_outcomes__a_node_must_not_refuse_the_call_of_an_idle_phone)
     }
 }
 
+/* The caller's earlier call ends while the phone rings, or just before it dials. */
+TEST(test_check_outcomes__a_key_is_judged_unless_the_other_party_has_two_calls)
+{
+    for (int overlaps = 0; overlaps <= 1; overlaps++) {
+        begin();
+        good_run_talk(5002, CALL + 1, 10 * S, 20 * S + (overlaps ? 200 : -200) * GOOD_MS);
+        good_run_talk(5001, CALL, 20 * S, 30 * S)[1].device.v = 2;
+        rings(1, CALL, 20 * S);
+        at_phone(EVENT_KEY_PRESSED, 1, CALL, 20500 * GOOD_MS)->value = KEY_ANSWER;
+
+        assert_int_equal(judged_by(check_service_call_4),
+                         overlaps ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+    }
+}
+
 /* -- TCD-4. -- */
 
 /* A node that wakes from a hang shows the PG a leg whose row was cut long ago. */
@@ -316,5 +331,42 @@ TEST(test_check_outcomes__a_later_caller_must_not_overtake_one_who_waits)
         }
 
         assert_int_equal(judged_by(check_queue_agt_3), forgotten ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+static void router_answers(enum route how, int64_t at)
+{
+    struct event *e = good_run_event(EVENT_ROUTED, GOOD_ICMA, at);
+    e->call.v = CALL;
+    e->value2 = how;
+}
+
+TEST(test_check_outcomes__a_caller_whom_a_phone_refuses_waits_anew)
+{
+    static const struct {
+        int64_t offered, returned; /* 0: never */
+        enum verdict verdict;
+    } rows[] = {
+        {16 * S, 16 * S + 1, VERDICT_PASS},
+        {16 * S, 0, VERDICT_FAIL},          /* the router only says that it has found an agent */
+        {0, 16 * S, VERDICT_FAIL},          /* no agent was tried */
+        {25 * S, 25 * S + 1, VERDICT_FAIL}, /* overtaken before that */
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        begin();
+        dials(GOOD_GATEWAY, "80001", CALL, 10 * S);
+        router_answers(ROUTE_QUEUED, 10 * S + 1);
+        dials(GOOD_GATEWAY, "80001", CALL + 1, 14 * S);
+        rings(1, CALL + 1, 18 * S);
+        rings(2, CALL, 30 * S);
+
+        if (rows[i].offered != 0) {
+            router_answers(ROUTE_LABEL, rows[i].offered);
+        }
+        if (rows[i].returned != 0) {
+            router_answers(ROUTE_QUEUED, rows[i].returned);
+        }
+        assert_int_equal(judged_by(check_queue_agt_3), rows[i].verdict);
     }
 }
