@@ -108,18 +108,26 @@ static struct proc_id draw_proc(struct run *r, uint64_t among)
 static void draw_sides(struct run *r, struct sim_fault *f)
 {
     uint64_t one = proc_set_of(f->target);
+    uint64_t wired = 0;
     PROC_SET_EACH (side, design_kind(r->t, PROC_PG)) {
-        if (proc_id_eq(topology_proc_of(r->t, side)->ctimanager_node, f->target) && one_in(r, 4)) {
-            one |= proc_set_of(side);
+        if (proc_id_eq(topology_proc_of(r->t, side)->ctimanager_node, f->target)) {
+            wired |= proc_set_of(side);
+            one |= one_in(r, 4) ? proc_set_of(side) : 0;
         }
     }
 
     const uint64_t rest = (design_servers(r->t) | design_kind(r->t, PROC_FLEET)) & ~one;
+    const uint64_t nodes = rest & design_kind(r->t, PROC_NODE);
     const uint64_t any = proc_set_of(draw_proc(r, rest));
-    const uint64_t choices[] = {rest, rest & design_kind(r->t, PROC_NODE), any,
-                                any | (rest & rand_below(&r->rand, rest))};
-    const uint64_t other = choices[rand_below(&r->rand, sizeof choices / sizeof choices[0])];
+    const uint64_t choices[] = {rest, nodes, any, any | (rest & rand_below(&r->rand, rest))};
+    uint64_t other = choices[rand_below(&r->rand, sizeof choices / sizeof choices[0])];
     const bool swapped = one_in(r, 2);
+
+    /* A leader that keeps its majority strands the nodes beyond the cut. If it lost its PG side as
+     * well, no side would have a CTI Manager, and no site survives that. */
+    if ((other & nodes) != 0 && (other & nodes) != nodes) {
+        other &= ~wired;
+    }
 
     f->group = swapped ? other : one;
     f->others = swapped ? one : other;
