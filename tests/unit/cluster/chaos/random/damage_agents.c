@@ -27,9 +27,12 @@ static bool caller_lost(struct damaged *d, const struct event *returned)
         return false;
     }
 
+    /* The call's records stay in the database, so the events of their way must stay too. */
     damaged_drop(d, returned);
     for (const struct event *e = returned; e < h->events + h->events_n; e++) {
-        if (call_id_eq(e->call, returned->call) && e->at.us > returned->at.us) {
+        const bool of_record = e->kind == EVENT_LEG_TRACKED || e->kind == EVENT_LEG_PASSED ||
+                               e->kind == EVENT_TCD_WRITTEN || e->kind == EVENT_TCD_STORED;
+        if (call_id_eq(e->call, returned->call) && e->at.us > returned->at.us && !of_record) {
             damaged_drop(d, e);
         }
     }

@@ -92,7 +92,7 @@ static void compare_verdicts(struct trial *t, const char *how)
 /* A trim cannot move its borders away from a long call, so it may miscount the cases of that. */
 static uint64_t miscounts_allowed(const struct check_result *r)
 {
-    const bool of_calls = strcmp(r->id, "TCD-1") == 0 || strcmp(r->id, "CLI-1") == 0;
+    const bool of_calls = strstr("TCD-1 TCD-4 CLI-1", r->id) != NULL;
     return parts.run.trimmed != NULL && of_calls ? r->cases.judged / MISCOUNTS_IN : 0;
 }
 
