@@ -72,7 +72,8 @@ bats_over() {
 main_tests() { bats_over tests/command $((jobs + 1)) 'main,!long,!docs,!no-program'; }
 command_tests() { bats_over tests/command $((jobs + 1)) '!main,!long,!docs,!computes,!no-program'; }
 computing_tests() { bats_over tests/command "$jobs" '!main,!long,!docs,computes,!no-program'; }
-long_tests() { bats_over tests/command "$jobs" 'long,!docs,!no-program'; }
+long_tests() { bats_over tests/command "$jobs" 'long,!longest,!docs,!no-program'; }
+longest_tests() { bats_over tests/command "$jobs" longest; }
 doc_tests() { bats_over tests/command "$jobs" 'docs,!long,!no-program' ${long:+'docs,long,!no-program'}; }
 
 # With a stub in place of the program every test must fail, except those with the tag `no-program`, which must not call it.
@@ -133,7 +134,7 @@ more_truth() { truth_over 201..400; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | grep -Ev '^\[ *(OK|PASSED|RUN|=)'; }
-damage() { REHOME_DAMAGE_SEEDS=2001..2040 with_more_seeds test_damage; }
+damage() { REHOME_DAMAGE_SEEDS=9301..9312 with_more_seeds test_damage; }
 one_fault() { REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault; }
 pieces() { REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces; }
 

@@ -366,7 +366,7 @@ prepare_to_kill() {
     tests/command/random_edits.py "$REHOME" 1..2 10
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "many more random edits" {
     tests/command/random_edits.py "$REHOME" 3..22 25
 }

@@ -52,7 +52,7 @@ facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.ch
         any(.checks[]; .id == "TCD-2" and .verdict == "fail" and (.observed | startswith("in the piece from")))' "${db%/*}/verdict.json"
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "the default cluster after 76 minutes of chaos" {
     simulate --duration 76m
     [ "$(sqlite3 "$db" 'SELECT count(*) FROM event')" -gt 6000000 ]

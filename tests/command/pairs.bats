@@ -452,31 +452,31 @@ all_pairs() {
     each alone
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "a node can be removed by hand during every kind of fault" {
     begin
     each removed_by_hand
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "every kind of fault can be injected and undone on a non-voting node" {
     begin
     each on_a_standby
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "down and up restore the cluster after every kind of fault" {
     begin
     each down_and_up
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "a scenario with --here copes with a leftover fault of every kind" {
     begin
     each under_a_run
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "chaos --here copes with a leftover fault of each class" {
     begin
     each under_chaos service_crash slow remove partition hang disk_full crash
@@ -491,13 +491,13 @@ all_pairs() {
     done
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "every fault is shown on the live page, and healed from there" {
     begin
     each on_the_page
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "every kind of fault can be injected and undone on either side of a duplexed controller" {
     site=(--topology duplex-icm --phones 100 --agents 20 --calls-per-second 4)
     pair=icma/icmb
@@ -508,11 +508,11 @@ all_pairs() {
     done
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "two faults on one process can be undone oldest first" { all_pairs oldest; }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "two faults on one process can be undone newest first" { all_pairs newest; }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "two faults on one process can be undone by one heal" { all_pairs all; }
