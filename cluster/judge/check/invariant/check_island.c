@@ -262,7 +262,8 @@ static bool is_explained(const struct history *h, const struct event *e)
         return own != NULL && outages_unlogged(h, e->peer, e->at.us, e->at.us);
     }
 
-    const int64_t from = max(own->from, other->from);
+    /* A node may lose a session, make a claim and get the next session in one instant. */
+    const int64_t from = max(own->from, other->from) - 1;
     return island_claims_apart(h, e->proc, e->peer, from, e->at.us) ||
            island_claims_apart(h, e->peer, e->proc, from, e->at.us);
 }
