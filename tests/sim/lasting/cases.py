@@ -75,7 +75,9 @@ def variant(size: int, policy: str, sip: bool) -> Site:
 def supplied() -> Iterator[Site]:
     """Those that have callers, and a backup for their PG."""
     for path in sorted(TOPOLOGIES.glob("*.yaml")):
-        site = Site(path.stem, path.read_text(encoding="utf-8"))
+        # With fewer calls between phones, chance alone would make pauses of ten seconds.
+        text = re.sub(r"(phone_calls_per_second:) [01](\.\d+)?$", r"\1 2", path.read_text(encoding="utf-8"), flags=re.MULTILINE)
+        site = Site(path.stem, text)
         if site.pairs() and re.search(r"agent_calls_per_second: [0.]*[1-9]", site.topology):
             yield site
 
