@@ -10,6 +10,7 @@
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -48,6 +49,21 @@ static const struct history_leg *plain_caller(const struct history *h, struct ca
         }
     }
     return n <= 2 && !sip_history_in_call(h, call) ? caller : NULL;
+}
+
+/* Whether a PG side began to track the row's leg only after a failure, as when both sides died. */
+static bool is_found_late(const struct content *c, const struct history_leg *leg,
+                          const struct history_row *row)
+{
+    const struct key_index_row events = key_index_of(&c->h->index.by_call, row->call.v);
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &c->h->events[events.at[i]];
+        if (e->kind == EVENT_LEG_TRACKED && event_record_key(e) == row->key &&
+            device_id_eq(e->device, leg->device)) {
+            return calm_during(&c->calm, leg->begin_us, e->at.us) == NULL;
+        }
+    }
+    return false;
 }
 
 /* Whether the row is the one that covers the start of its leg. A node that wakes can show the PG a
@@ -173,7 +189,8 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
         call_id_eq(row->call, leg->call) ? plain_caller(c->h, leg->call) : NULL;
 
     /* Only such a row must know how the call began. */
-    const struct history_leg *seen_caller = covers_start(c->h, entry, row) ? caller : NULL;
+    const bool from_start = covers_start(c->h, entry, row) && !is_found_late(c, leg, row);
+    const struct history_leg *seen_caller = from_start ? caller : NULL;
 
     uint64_t *count = &c->right;
     if (!has_caller(row, caller)) {

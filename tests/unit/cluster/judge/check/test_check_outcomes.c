@@ -288,6 +288,35 @@ TEST(test_check_outcomes__a_leg_that_is_tracked_anew_has_a_row_without_its_past)
     }
 }
 
+/* Both sides lose power during a call, and the one that returns finds a leg without an agent. */
+TEST(test_check_outcomes__a_row_lacks_its_agent_only_if_its_side_came_after_a_failure)
+{
+    for (int late = 0; late <= 1; late++) {
+        begin();
+        const struct history_leg *leg = good_run_talk(5001, CALL, 15 * S, 30 * S);
+        struct history_row *row = good_run_row(leg, 1, 30 * S);
+        row->agent.v = 0;
+
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "power", 20 * S);
+        good_run_fault(EVENT_HEAL, GOOD_PGA, "power", 22 * S);
+        struct event *tracked = good_run_event(EVENT_LEG_TRACKED, GOOD_PGA, late ? 23 * S : 15 * S);
+        tracked->call = leg->call;
+        tracked->device = leg->device;
+        tracked->value = row->key;
+
+        struct ledger_entry entry = {
+            .found = LEDGER_OK, .rows = (const uint32_t[]){0}, .rows_n = 1};
+        const struct ledger ledger = {.entries = &entry, .entries_n = 1};
+        struct check_result result = {0};
+        good_run_finish();
+        good.ledger = &ledger;
+        check_content_tcd_4(&good, &result);
+        history_free(&good);
+
+        assert_int_equal(result.verdict, late ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
 /* -- AGT-3. -- */
 
 static void intends(bool works, int64_t at)
