@@ -84,6 +84,7 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
     [[ "$output" == *": crash"* && "$output" != *"of 3 nodes"* ]]
 }
 
+# Slow syncs alone would not do: sooner or later one election succeeds, and its leader lasts. So each turn of a node's loop stalls.
 # bats test_tags=long
 @test "a start without a leader names the disk, and its advice works" {
     command -v cc >/dev/null || skip "no compiler"
@@ -93,11 +94,10 @@ first_line_has() { [[ "$("$REHOME" status | head -1)" == *"$1"* ]]; }
 #include <errno.h>
 #include <string.h>
 #include <unistd.h>
-#define SLOW(name) int name(int fd) { \
-    if (strcmp(program_invocation_short_name, "rehome-node") == 0) usleep(400000); \
-    return ((int (*)(int))dlsym(RTLD_NEXT, #name))(fd); }
-SLOW(fsync)
-SLOW(fdatasync)'
+int epoll_wait(int fd, void *events, int n, int ms) {
+    if (strcmp(program_invocation_short_name, "rehome-node") == 0 && gettid() == getpid()) usleep(400000);
+    return ((int (*)(int, void *, int, int))dlsym(RTLD_NEXT, "epoll_wait"))(fd, events, n, ms);
+}'
     run -75 env LD_PRELOAD="$BATS_TEST_TMPDIR/slow.so" "$REHOME" up --topology small --quiet
     [[ "$output" == *"no lasting Raft leader"*"disk"*"the same command with --profile slow" ]]
     LD_PRELOAD="$BATS_TEST_TMPDIR/slow.so" "$REHOME" up --topology small --quiet --profile slow
