@@ -133,7 +133,7 @@ truth() { truth_over "1..${long:+1}200"; }
 more_truth() { truth_over 201..400; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
-with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | grep -Ev '^\[ *(OK|PASSED|RUN|=)'; }
+with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
 damage() { REHOME_DAMAGE_SEEDS=9301..9312 with_more_seeds test_damage; }
 one_fault() { REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault; }
 pieces() { REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces; }

@@ -268,6 +268,8 @@ static void try_seeds(unsigned long long last, bool (*violates)(struct run *r))
         violations += violates(&r);
         run_free(&r);
     }
+
+    print_message("%llu seeds, %u violations\n", last - first + 1, violations);
     assert_int_equal(violations, 0);
 }
 
