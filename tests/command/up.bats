@@ -54,8 +54,11 @@ except BlockingIOError:
     NOTIFY_SOCKET=$BATS_TEST_TMPDIR/notify WATCHDOG_USEC=1000000 "$REHOME" up --topology small --quiet
     [ -n "$(processes_of "$REHOME_HOME")" ]
     "$REHOME" down --quiet
+
+    # Bash closes the descriptors of a coprocess as soon as that has ended, so the answer is read from a copy.
+    exec {answer}<&"${MANAGER[0]}"
     echo >&"${MANAGER[1]}"
-    read -r -u "${MANAGER[0]}" line
+    read -r -u "$answer" line
     echo "$line"
     [ "$line" = nothing ]
 }
