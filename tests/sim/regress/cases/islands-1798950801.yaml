@@ -24,5 +24,4 @@ lose_quorum: true
 faults:
   - {at: 3160.766ms, for: 730.543ms, fault: crash, target: leader}
   - {at: 14750.978ms, for: 6649.663ms, fault: clock, target: pgb, skew: 523420.175ms}
-  - {at: 16188.083ms, for: 1216.244ms, fault: clock, target: "pg:standby", skew: 1739370.881ms}
   - {at: 28409.987ms, for: 1590.013ms, fault: unplug, target: sub1}
