@@ -261,8 +261,15 @@ static bool separates_parties(enum key key)
            key == KEY_TRANSFER_COMPLETE || key == KEY_CONFERENCE;
 }
 
+/* Whether a fault of the leg's CallManager may have kept what happened at `at` from its phone. */
+static bool may_not_know(const struct history *h, const struct history_leg *leg, int64_t at)
+{
+    return history_may_be_silent(h, history_leg_server(h, leg, at), at - expect_detection_us(h),
+                                 at + TOLERANCE_IN_FLIGHT_US);
+}
+
 /* How long the leg was silent because a hold or transfer stopped the other parties' media, and this
- * leg's CallManager died before it could stop this leg's media too. */
+ * leg's CallManager died or was cut off before it could stop this leg's media too. */
 static int64_t silence_of_parted(const struct history *h, const struct history_leg *leg)
 {
     bool asked = false;
@@ -284,9 +291,15 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
         } else if (e->kind == EVENT_MEDIA_END && other && asked && since == leg->end_us) {
             since = e->at.us;
         } else if (e->kind == EVENT_MEDIA_BEGIN && other) {
+            const bool with_leg = device_id_eq(event_media_begin_with(e), leg->device);
+
             /* The end of the old stream is logged after the begin of the one that replaces it. */
-            asked = asked && !device_id_eq(event_media_begin_with(e), leg->device);
-            since = leg->end_us;
+            asked = asked && !with_leg;
+
+            /* A phone that was not told stays silent while the others talk without it. */
+            if (with_leg || !may_not_know(h, leg, since)) {
+                since = leg->end_us;
+            }
         }
     }
 
@@ -305,9 +318,7 @@ static int64_t silence_of_moved(const struct history *h, const struct history_le
         for (uint32_t k = 0; k < row.n && call_id_eq(other->moved_from, leg->call); k++) {
             const struct event *e = &h->events[row.at[k]];
             if (e->kind == EVENT_CALL_STATE && call_id_eq(event_call_state_left(e), leg->call) &&
-                history_may_be_silent(h, history_leg_server(h, leg, e->at.us),
-                                      e->at.us - expect_detection_us(h),
-                                      e->at.us + TOLERANCE_IN_FLIGHT_US)) {
+                may_not_know(h, leg, e->at.us)) {
                 return leg->end_us - e->at.us;
             }
         }

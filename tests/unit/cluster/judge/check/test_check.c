@@ -283,6 +283,48 @@ TEST(test_check__call_1_allows_silence_after_an_unfinished_transfer)
     }
 }
 
+/* Phone 7 transfers its caller to phone 3, which answers while phone 7 is still listening. */
+TEST(test_check__call_1_allows_silence_at_a_phone_that_was_not_told_of_its_transfer)
+{
+    enum { CUT_OFF, NO_FAULT, BACK, LONGER_GAP, CASES };
+    const int64_t at = 55000 * GOOD_MS;
+
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        struct history_leg *talk =
+            good_run_talk(5007, 0x700, at - 5000 * GOOD_MS, at + 2000 * GOOD_MS);
+        struct history_leg *caller = &talk[1];
+        talk->gap_us = (c == LONGER_GAP ? 3000 : 2000) * GOOD_MS;
+        caller->end_us += 5000 * GOOD_MS;
+
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 6000 * GOOD_MS);
+        e->device = talk->device;
+        e->peer = GOOD_SUB2;
+        if (c != NO_FAULT) {
+            good_run_cut(GOOD_SUB2, true, 1, at - 500 * GOOD_MS, HISTORY_FOREVER);
+        }
+
+        e = good_run_event(EVENT_KEY_TAKEN, GOOD_SUB2, at - 1);
+        e->device = talk->device;
+        e->call = talk->call;
+        e->value = KEY_TRANSFER_BLIND;
+
+        e = good_run_event(EVENT_MEDIA_END, GOOD_FLEET, at);
+        e->device = caller->device;
+        e->call = talk->call;
+
+        e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at + 1000 * GOOD_MS);
+        e->device = caller->device;
+        e->call = talk->call;
+        e->value = c == BACK ? talk->device.v : 3;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         c == CUT_OFF ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__call_1_sees_a_hang_up_that_is_not_in_the_call_log_yet)
 {
     good_run_make();
