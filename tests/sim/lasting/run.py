@@ -47,7 +47,7 @@ CONNECTED = 5
 CALLS = {
     "agents": ANSWERED + "direction = 'in' AND agent",
     "phones": ANSWERED + "direction = 'in' AND NOT ifnull(agent, 0)",
-    "SIP": f"SELECT at_us FROM event WHERE kind = 'call_state' AND value = {CONNECTED} AND process != 'fleet'",
+    "SIP": f"SELECT min(at_us) FROM event WHERE kind = 'call_state' AND value = {CONNECTED} AND process != 'fleet' GROUP BY call",
 }
 
 # Every sample has these, which once stopped all or most calls.
