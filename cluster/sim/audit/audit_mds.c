@@ -71,6 +71,9 @@ static bool has_cause(const struct audit_controller *k, enum mds_state state, st
     if (is_paired(s->state) && mds_disk_is_stuck(k->m)) {
         return k->audit->changes > 0; /* no disk is stuck without a fault */
     }
+    if (s->outdated) {
+        return k->audit->changes > 0; /* only a fault makes a side ask twice */
+    }
     if (s->reported) {
         return k->m->side == SIDE_B && is_enabled(s->state) && is_enabled(k->m->peer_state);
     }
@@ -131,6 +134,7 @@ void audit_mds_traced(struct audit_controller *k, const struct event *e)
                           state != s->state && has_cause(k, state, now),
                           "a controller side changes its state without a cause");
         s->slept = s->slept && state != MDS_STATE_ISOLATED_DISABLED;
+        s->outdated = false;
         s->state = state;
         if (is_paired(state)) {
             s->waits_until = now;
@@ -208,6 +212,8 @@ void audit_mds_received(struct audit_controller *k, const struct audit_input *in
         s->other = in->msg->mds_status;
     } else if (in->msg->kind == MSG_MDS_END && k->m->state_asked) {
         s->acked = (struct msg_mds_ack){.seq = in->msg->mds_end.seq};
+    } else if (in->msg->kind == MSG_MDS_END) {
+        s->outdated = s->state == MDS_STATE_PAIRED_DISABLED;
     } else if (in->msg->kind == MSG_RECOVERY_ASK) {
         k->logger.asked = true;
     }

@@ -15,11 +15,12 @@ enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET };
 
 static struct topology topology;
 
-/* A cluster that has had calls, and has come to rest. */
-static struct sim_world *rested(enum audit_scope scope)
+/* A cluster that has calls, and a controller with that many sides. */
+static struct sim_world *busy(enum audit_scope scope, uint32_t controllers)
 {
     struct sim_topology_size size;
     sim_topology_default(40, "lab", &size);
+    size.controllers = controllers;
     assert_int_equal(sim_topology_make(&size, &topology), ERR_OK);
 
     struct sim_world *w = sim_world_new(&(struct sim_world_config){.topology = &topology,
@@ -30,6 +31,13 @@ static struct sim_world *rested(enum audit_scope scope)
                                                                    .delay_max = {300}});
     sim_world_start(w);
     sim_world_run(w, 10 * S);
+    return w;
+}
+
+/* A cluster that has had calls, and has come to rest. */
+static struct sim_world *rested(enum audit_scope scope)
+{
+    struct sim_world *w = busy(scope, 1);
     sim_world_traffic(w, 0, 0);
     sim_world_run(w, 40 * S);
     return w;
@@ -230,6 +238,34 @@ TEST(test_audit__keys_that_are_not_on_disk_fail)
     struct sim_world *w = rested(AUDIT_ALL);
     parts(w, ICMA).icm->mds.icm.router.call_keys.durable++;
     ends_with(w, VERDICT_FAIL, "range of ids is not given to the store");
+}
+
+TEST(test_audit__a_follower_may_leave_the_pair_only_if_a_fault_made_it_ask_twice)
+{
+    enum { ASKED_TWICE, NO_FAULT, LOST_INPUT, CASES };
+    const struct proc_id icmb = {ICMA + 1};
+
+    for (unsigned c = 0; c < CASES; c++) {
+        struct sim_world *w = busy(AUDIT_ALL, 2);
+        struct mds *a = &parts(w, ICMA).icm->mds;
+        if (c != NO_FAULT) {
+            assert_true(
+                sim_world_inject(w, &(struct sim_fault){.kind = FAULT_CRASH, .target = {PUB}}));
+        }
+
+        if (c == LOST_INPUT) {
+            a->ordered = ++a->seq;
+        } else {
+            mds_message(a, a->now, LINK_PRIVATE, icmb,
+                        &(struct msg){.kind = MSG_MDS_STATE_REQUEST});
+        }
+
+        if (c == ASKED_TWICE) {
+            ends_with(w, VERDICT_PASS, "no rule was broken");
+        } else {
+            ends_with(w, VERDICT_FAIL, "changes its state without a cause");
+        }
+    }
 }
 
 TEST(test_audit__a_row_that_changes_outside_the_log_fails)

@@ -561,6 +561,20 @@ TEST(test_mds__a_side_that_detects_a_missing_input_fetches_the_state_again)
     assert_lockstep();
 }
 
+TEST(test_mds__a_side_that_asked_twice_for_the_state_ends_in_lockstep)
+{
+    serving(PAIR_ICMA);
+
+    const struct msg again = {.kind = MSG_MDS_STATE_REQUEST};
+    mds_message(&pair.sides[0].mds, pair.now, LINK_PRIVATE, PAIR_ICMB, &again);
+    pair_settle(&pair);
+
+    pair_route(&pair, PAIR_PGA, PAIR_ICMA, 77);
+    assert_int_equal(pair_last(&pair, PAIR_PGA, MSG_ROUTE_ANSWER)->answer.agent.v, 5001);
+    assert_int_equal(state_of(PAIR_ICMB), MDS_STATE_PAIRED_DISABLED);
+    assert_lockstep();
+}
+
 TEST(test_mds__a_state_with_a_wrong_checksum_is_fetched_again)
 {
     serving(PAIR_ICMA);
