@@ -240,7 +240,7 @@ TEST(test_audit__keys_that_are_not_on_disk_fail)
     ends_with(w, VERDICT_FAIL, "range of ids is not given to the store");
 }
 
-TEST(test_audit__a_follower_may_leave_the_pair_only_if_a_fault_made_it_ask_twice)
+TEST(test_audit__a_controller_side_may_miss_an_input_only_after_it_asked_twice)
 {
     enum { ASKED_TWICE, NO_FAULT, LOST_INPUT, CASES };
     const struct proc_id icmb = {ICMA + 1};
