@@ -47,13 +47,22 @@ static bool is_replicated(uint32_t kind)
            kind == MSG_SNAPSHOT_ROWS;
 }
 
+/* Whether the kind answers an operator. No daemon acts on such a message, and a process of a later
+ * release may report more than the command knows, so unknown fields are always skipped in it. */
+static bool is_answer(uint32_t kind)
+{
+    return kind == MSG_OP_NODE_STATUS || kind == MSG_OP_PG_STATUS || kind == MSG_OP_ICM_STATUS ||
+           kind == MSG_OP_FLEET_STATUS || kind == MSG_OP_DEVICES || kind == MSG_OP_CALLS ||
+           kind == MSG_OP_AGENTS || kind == MSG_OP_LOG || kind == MSG_OP_DONE;
+}
+
 /* -- A bump allocator over fixed memory: bounded, never freed piece by piece. -- */
 
 struct arena {
     uint8_t *bytes;
     size_t used, cap;
     bool full;
-    bool newer; /* the message being decoded is of the next version */
+    bool newer; /* the message being decoded may have fields that this release lacks */
 };
 
 static void *arena_alloc(void *data, size_t size)
@@ -273,7 +282,7 @@ static enum err open_item(struct arena *arena, bool newer, const uint8_t *buf, s
         extended = pb->base.n_unknown_fields > 0;
     }
 
-    arena->newer = newer && !is_replicated(ret_item->kind);
+    arena->newer = is_answer(ret_item->kind) || (newer && !is_replicated(ret_item->kind));
     if ((extended && !arena->newer) || ret_item->kind == MSG_NONE || ret_item->kind >= MSG_COUNT) {
         return ERR_UNKNOWN;
     }

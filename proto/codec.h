@@ -6,8 +6,8 @@
  * strings that are not UTF-8 are refused, and unknown kinds are reported as unknown. Nothing is
  * asserted on input and nothing is allocated.
  *
- * Adjacent versions interoperate: fields and messages added by the next version are skipped.
- * docs/reference/packages.md says what else they may differ in.
+ * Adjacent versions interoperate: fields and messages added by the next version are skipped, and so
+ * are unknown fields in any answer to an operator (docs/development/mixed-versions.md).
  *
  * The numbers of kinds are their places in MSG_MAP, which is append-only for that reason;
  * tests/unit/golden/messages.txt holds the bytes of every kind. */

@@ -257,6 +257,37 @@ TEST(test_codec__fields_of_the_next_version_are_skipped)
     assert_int_equal(codec_unpack(LINK_STATION, true, bytes, len, &back), ERR_UNKNOWN);
 }
 
+/* On the operator link, everything but the five kinds of question is an answer. */
+TEST(test_codec__unknown_fields_are_skipped_in_answers_to_an_operator_only)
+{
+    const uint8_t body[] = {0xf8, 0x06, 0x01}; /* field 111 */
+    for (enum msg_kind kind = MSG_NONE + 1; kind < MSG_COUNT; kind++) {
+        const bool question = kind == MSG_OP_STATUS || kind == MSG_OP_LIST ||
+                              kind == MSG_OP_COMMAND || kind == MSG_OP_LOG_READ ||
+                              kind == MSG_OP_TRANSFER;
+        const bool answer = msg_allowed(kind, LINK_OPERATOR) && !question;
+        const size_t len = item(kind, body, sizeof body, bytes);
+        assert_int_equal(codec_unpack_message(bytes, len, &back), answer ? ERR_OK : ERR_UNKNOWN);
+    }
+}
+
+TEST(test_codec__an_answer_keeps_its_known_fields_around_unknown_ones)
+{
+    const uint8_t body[] = {0x08, 0x2a,                   /* id */
+                            0xfa, 0x06, 0x02, 'u',  'p',  /* field 111, a text */
+                            0x1a, 0x07, 0x08, 0x07,       /* a row, and its agent */
+                            0xf8, 0x06, 0x01, 0x20, 0x03, /* field 111 in it, and its skill */
+                            0x1a, 0x02, 0x08, 0x09};      /* another row */
+    const size_t len = item(MSG_OP_AGENTS, body, sizeof body, bytes);
+
+    assert_int_equal(codec_unpack(LINK_OPERATOR, false, bytes, len, &back), ERR_OK);
+    assert_int_equal(back.op_agents.id, 42);
+    assert_int_equal(back.op_agents.rows_n, 2);
+    assert_int_equal(back.op_agents.rows[0].agent.v, 7);
+    assert_int_equal(back.op_agents.rows[0].skill, 3);
+    assert_int_equal(back.op_agents.rows[1].agent.v, 9);
+}
+
 TEST(test_codec__values_out_of_bounds_are_refused)
 {
     Rehome__SdlRequestResult result;
