@@ -189,12 +189,18 @@ static void explain_pair(const struct site_state *s, uint64_t sides, struct proc
         provider = provider || s->procs[side.v].life.provider;
     }
 
+    char none[CAUSE_LEN] = "no PG side";
+    if (sides != design_kind(t, PROC_PG)) {
+        snprintf(none, sizeof none, "no side of PG pair %u",
+                 topology_proc_of(t, proc_set_first(sides))->pair);
+    }
+
     if (awake != 0 && !provider) {
-        add_cause(c, "no PG side has a CTI Manager");
+        add_cause(c, "%s has a CTI Manager", none);
         return;
     }
 
-    add_cause(c, "no PG side is active");
+    add_cause(c, "%s is active", none);
     if (awake != 0 && !explain_controller(s, awake, c)) {
         c->recovers = true;
     }

@@ -1,5 +1,6 @@
 #include "cluster/judge/recording/cluster_status.h"
 
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/registry/registry_era.h"
@@ -7,6 +8,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 const char *cluster_status_state_word(enum cluster_status_state state)
 {
@@ -329,15 +331,30 @@ __attribute__((format(printf, 2, 3))) static bool not_healthy(char *ret_why, con
     return false;
 }
 
-static bool has_no_control(const struct cluster_status *s, const struct topology *t)
+/* Append to `why` which PG pairs have no active side, if any. */
+static void add_no_control(const struct cluster_status *s, const struct topology *t, char *why)
 {
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_PG &&
-            !proc_id_some(cluster_status_active(s, t, t->procs[i].pair))) {
-            return true;
+    char pairs[CLUSTER_STATUS_WHY_LEN] = "";
+    size_t n = 0;
+    bool any_active = false;
+
+    PROC_SET_EACH (side, design_kind(t, PROC_PG)) {
+        const uint32_t pair = topology_proc_of(t, side)->pair;
+        if (proc_id_some(cluster_status_active(s, t, pair))) {
+            any_active = true;
+        } else if (proc_id_eq(side, proc_set_first(design_pair(t, pair))) && n < sizeof pairs) {
+            n += (size_t)snprintf(pairs + n, sizeof pairs - n, "%s%u", n > 0 ? " or " : "", pair);
         }
     }
-    return false;
+
+    const size_t used = strlen(why);
+    if (n > 0 && any_active) {
+        snprintf(why + used, CLUSTER_STATUS_WHY_LEN - used, "; no side of PG pair %s is active",
+                 pairs);
+    } else if (n > 0) {
+        snprintf(why + used, CLUSTER_STATUS_WHY_LEN - used,
+                 "; no PG side is active, so no caller reaches an agent");
+    }
 }
 
 /* List in `why` all processes that are not up, except the recorder and a dead spare node: the
@@ -355,9 +372,8 @@ static bool processes_healthy(const struct cluster_status *s, const struct topol
         }
     }
 
-    if (n > 0 && n < CLUSTER_STATUS_WHY_LEN && has_no_control(s, t)) {
-        snprintf(why + n, CLUSTER_STATUS_WHY_LEN - n,
-                 "; no PG side is active, so no caller reaches an agent");
+    if (n > 0) {
+        add_no_control(s, t, why);
     }
     return n == 0;
 }

@@ -93,7 +93,7 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           key={pair}
           title={`Active PG side${pairs.length > 1 ? `, ${pair}` : ""}`}
           frame={frame}
-          without="no caller reaches an agent"
+          without={pairs.length > 1 ? "this pair is out of service" : "no caller reaches an agent"}
           holder={newest((p, i) => p.standing === "active" && site.processes[i]?.pair === pair)}
         />
       ))}

@@ -498,6 +498,20 @@ TEST_WITH(test_site_state__an_outage_without_a_pg_side_lasts_if_no_controller_ca
     assert_outage("(no PG side is active; no controller serves)", false);
 }
 
+TEST_WITH(test_site_state__an_outage_names_the_pg_pair_if_there_are_several, set_up, tear_down)
+{
+    small_proc(&topology, "pg2a", PROC_PG);
+    topology.procs[topology.procs_n - 1].pair = 5001;
+    start_without_outage();
+
+    happens(PGB, (struct event){.kind = EVENT_PROVIDER_DOWN});
+    happens(PGA, (struct event){.kind = EVENT_PROCESS_STOP});
+    assert_outage("(no side of PG pair 5000 has a CTI Manager)", false);
+
+    happens(PGB, (struct event){.kind = EVENT_PROCESS_STOP});
+    assert_outage("(no side of PG pair 5000 is active)", false);
+}
+
 TEST_WITH(test_site_state__an_agent_who_logs_out_causes_no_outage, set_up, tear_down)
 {
     start_without_outage();

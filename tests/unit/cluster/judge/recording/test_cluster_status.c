@@ -83,6 +83,30 @@ TEST_WITH(test_cluster_status__every_process_that_is_not_up_is_named, healthy_cl
     assert_string_equal(why, "sub2 is hung, icma is down");
 }
 
+static void kill_pair(const char *side_a, const char *side_b)
+{
+    proc(side_a)->state = proc(side_b)->state = CLUSTER_STATUS_DOWN;
+    assert_false(healthy());
+}
+
+TEST(test_cluster_status__of_several_pg_pairs_those_without_an_active_side_are_named)
+{
+    assert_int_equal(topology_file_load("deploy/topologies/cvp.yaml", stderr, &topology), ERR_OK);
+    for (uint32_t i = 0; i < topology.procs_n; i++) {
+        cluster_status.procs[i].state = CLUSTER_STATUS_UP;
+        cluster_status.procs[i].pg.active = topology.procs[i].side == SIDE_A;
+    }
+
+    kill_pair("pg2a", "pg2b");
+    assert_string_equal(why, "pg2a is down, pg2b is down; no side of PG pair 5001 is active");
+
+    kill_pair("vrua", "vrub");
+    assert_string_equal(strchr(why, ';'), "; no side of PG pair 5001 or 5002 is active");
+
+    kill_pair("pg1a", "pg1b");
+    assert_string_equal(strchr(why, ';'), "; no PG side is active, so no caller reaches an agent");
+}
+
 TEST_WITH(test_cluster_status__no_leader_is_not_healthy, healthy_cluster, NULL)
 {
     cluster_status.leader.v = 0;
