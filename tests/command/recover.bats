@@ -210,7 +210,11 @@ recovers_and_takes_back() {
     healthy
     [ "$(forwards)" = '{"1007":"1008"}' ]
     eventually 10 epochs_above 400000
-    passes
+    "$REHOME" down --json | jq_true '.verdict != "fail" and (.summary | contains("replaced the registry 2 times, and may have discarded"))'
+
+    # The next run starts in that era, and has lost nothing.
+    "$REHOME" up --topology small --quiet
+    "$REHOME" down --json | jq_true '.summary | contains("replaced the registry") | not'
 }
 
 @test "a backup outlasts the loss of all logs, and an edit of the topology" {
@@ -307,6 +311,17 @@ failing() {
             "$REHOME" sim --scenario "$file.yaml" --seeds 1..5 --json --quiet | jq_true '.seeds == 5 and .failed == []'
         done
     done
+}
+
+@test "every form of the ending says that a recovery may have discarded writes" {
+    out=$BATS_TEST_TMPDIR/out
+    said="A recovery or restore replaced the registry, and may have discarded acknowledged writes."
+    run -0 "$REHOME" scenario run tests/command/recover/return.yaml --backend sim --report "$out" --junit "$out.xml"
+
+    [[ "$output" == *"$said"* ]]
+    grep -qF "$said" "$out.xml"
+    grep -qF "$said" "$out/report.html"
+    jq_true --arg said "$said" 'all(.summary, .ending.brief, .ending.cost; contains($said))' "$out/verdict.json"
 }
 
 # bats test_tags=computes

@@ -1,6 +1,7 @@
 rehome_library(figures PURE
     SOURCES
         clients.c
+        dropped_calls.c
         effects.c
         effects_blame.c
         effects_callers.c
@@ -24,6 +25,7 @@ rehome_library(figures PURE
     USES base)
 
 rehome_test(clients USES figures)
+rehome_test(dropped_calls USES figures config)
 rehome_test(tradeoff USES figures check good_run)
 rehome_test(exercised USES figures check good_run)
 rehome_test(replication USES figures)

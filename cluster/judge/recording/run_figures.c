@@ -1,10 +1,12 @@
 #include "cluster/judge/recording/run_figures.h"
 
+#include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -160,6 +162,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->exercised.from_us = from_us;
     f->since_fault.from_us = from_us;
     f->waits.from_us = from_us;
+    f->dropped.from_us = from_us;
 
     effects_init(&f->effects, outline->topology, from_us);
     find_stalls(&f->effects.stalls, outline);
@@ -169,24 +172,13 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     add_sample(f, outline->begin_us);
 }
 
-static bool is_failure(enum reason reason)
+/* A run may start in an era that began before it. */
+static void count_era(struct run_figures *f, const struct event *e)
 {
-    return reason == REASON_DROPPED_IN_SETUP || reason == REASON_NODE_LOST ||
-           reason == REASON_SERVICE_LOST || reason == REASON_OUT_OF_SERVICE;
-}
-
-/* A trunk may keep the caller of a failed leg on the line, and dial again. */
-static void count_callers(struct run_figures *f, const struct event *e)
-{
-    struct device_info info;
-    if (!is_failure(e->reason) || e->at.us < f->since_fault.from_us ||
-        !topology_device_place(f->effects.state.topology, e->device, &info) ||
-        info.kind != DEVICE_KIND_GATEWAY || !proc_id_eq(e->proc, info.fleet)) {
-        return;
+    const bool had_registry = f->term > 0;
+    if (eras_take(&f->term, e) && had_registry && e->at.us >= f->exercised.from_us) {
+        f->eras++;
     }
-
-    f->callers_dropped += e->kind == EVENT_CALL_END;
-    f->callers_kept += e->kind == EVENT_CALLER_KEPT;
 }
 
 static void take_event(struct run_figures *f, const struct event *e)
@@ -207,7 +199,8 @@ static void take_event(struct run_figures *f, const struct event *e)
     exercised_take(&f->exercised, &f->effects.state, e);
     exercised_take(&f->since_fault, &f->effects.state, e);
     tradeoff_take(&f->counter, e);
-    count_callers(f, e);
+    dropped_calls_take(&f->dropped, &f->effects.state, e);
+    count_era(f, e);
     write_waits_take(&f->waits, e);
     replication_take(&f->replication, &f->effects.state, e);
 
@@ -230,10 +223,7 @@ void run_figures_take(struct run_figures *f, const struct history *piece)
         }
     }
 
-    const struct sip_history_legs sip = sip_history_legs(piece, f->rehearsed_us);
-    f->preserved += sip.preserved;
-    f->dropped_in_setup += sip.dropped;
-
+    f->preserved += sip_history_legs(piece, f->rehearsed_us).preserved;
     f->next_us = piece->end_us + 1;
     f->clock_margin_us = max(f->clock_margin_us, history_clock_margin_us(piece));
     f->media_gap_us = max(f->media_gap_us, check_call_gaps(piece).longest_us);
@@ -276,13 +266,15 @@ void run_figures_finish(struct run_figures *f)
     f->written = write_waits_sum(&f->waits, f->end_us);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;
-    f->disconnected = f->callers_dropped - min(f->callers_kept, f->callers_dropped);
+    f->dropped_in_setup += f->dropped.sip_legs;
+    f->disconnected = dropped_calls_callers(&f->dropped);
 }
 
 void run_figures_free(struct run_figures *f)
 {
     effects_deinit(&f->effects);
     clients_deinit(&f->clients);
+    dropped_calls_deinit(&f->dropped);
     tradeoff_deinit(&f->counter);
     replication_deinit(&f->replication);
     write_waits_deinit(&f->waits);
@@ -305,6 +297,21 @@ struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us)
         }
     }
     return f->samples[low];
+}
+
+bool run_figures_is_stall(const struct run_figures *f, const struct history_outage *o)
+{
+    if (!is_unordered_hang(o)) {
+        return false;
+    }
+
+    for (uint32_t i = f->effects.ordered_n; i < f->effects.faults_n; i++) {
+        const struct site_fault *fault = &f->effects.at[i].fault;
+        if (fault->from_us == o->from && proc_set_has(fault->parts[0], o->proc)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool run_figures_next_gap(const struct run_figures *f, uint64_t sides, size_t *cursor,

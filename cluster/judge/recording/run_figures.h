@@ -5,6 +5,7 @@
 
 #include "cluster/judge/check/history/history.h"
 #include "cluster/judge/figures/clients.h"
+#include "cluster/judge/figures/dropped_calls.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/exercised.h"
 #include "cluster/judge/figures/replication.h"
@@ -36,6 +37,7 @@ struct run_figures {
     int64_t media_gap_us;                 /* the longest pause of an established call's media */
     int64_t clock_margin_us;              /* as history_clock_margin_us */
     uint32_t tampered; /* how often a Raft message was dropped, delayed or duplicated */
+    uint32_t eras;     /* how often a recovery or a restore replaced the registry */
     struct run_details details;
     struct replication replication;
     /* From the first fault to the end of the last; without faults, of the whole run. */
@@ -46,7 +48,8 @@ struct run_figures {
     struct tradeoff_counter counter;
     struct write_waits waits;
     bool has_fault;
-    uint64_t callers_dropped, callers_kept;
+    struct dropped_calls dropped;
+    int64_t term; /* the highest that a node has reported */
     size_t samples_room;
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
     int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */
@@ -67,6 +70,8 @@ void run_figures_finish(struct run_figures *f);
 void run_figures_free(struct run_figures *f);
 /* The sample in force at that time; before the first one, nothing is in service. */
 struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us);
+/* Whether the machine held the process up, and the run does not count that as a fault. */
+bool run_figures_is_stall(const struct run_figures *f, const struct history_outage *o);
 /* Find the next period in which no side of a PG pair had control, after one has had it. `*cursor`
  * is 0 at first. Returns false if there is none. */
 bool run_figures_next_gap(const struct run_figures *f, uint64_t sides, size_t *cursor,

@@ -113,6 +113,18 @@ static void add_wiped(struct summary *s, const struct history *h)
     }
 }
 
+static void add_eras(struct summary *s, uint32_t eras)
+{
+    if (eras == 1) {
+        add(s, "A recovery or restore replaced the registry, ");
+    } else if (eras > 1) {
+        add(s, "A recovery or restore replaced the registry %u times, ", eras);
+    }
+    if (eras > 0) {
+        add(s, "and may have discarded acknowledged writes. ");
+    }
+}
+
 static void add_faults(struct summary *s, const struct judged *j)
 {
     if (s->effects->faults_n == 1 && j->left_out == 0) {
@@ -471,6 +483,7 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         add_faults(&s, j);
         add_wiped(&s, h);
     }
+    add_eras(&s, j->figures.eras);
     if (s.effects->faults_n > 0 && with_costs) {
         add_devices(&s);
         if (topology_agents_total(h->topology) > 0) {

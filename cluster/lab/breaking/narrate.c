@@ -1,5 +1,6 @@
 #include "cluster/lab/breaking/narrate.h"
 
+#include "cluster/judge/figures/dropped_calls.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/lab/operator/tail.h"
 #include "cluster/terminal/memory_text.h"
@@ -29,9 +30,9 @@ struct narrate {
     int64_t t0_us, printed_from_us;
     bool quiet;
     struct effects effects;
+    struct dropped_calls dropped;
     uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
     struct proc_id new_home; /* the node that the last displaced device registered with */
-    uint32_t dropped;        /* legs */
     bool sip_was_out;        /* some SIP phone was, at the last event */
     bool noticed, node_down; /* these lines are printed once */
     bool summarised;
@@ -51,6 +52,7 @@ struct narrate *narrate_new(const struct cluster *c, int64_t t0_us, bool quiet)
     u->tail = tail_new(c, sip ? min(c->began_us, t0_us) : t0_us);
     u->printed_from_us = sip ? t0_us : 0;
     effects_init(&u->effects, &c->topology, u->printed_from_us);
+    u->dropped.from_us = u->printed_from_us;
     return u;
 }
 
@@ -59,6 +61,7 @@ void narrate_free(struct narrate **u)
     if (*u != NULL) {
         tail_free(&(*u)->tail);
         effects_deinit(&(*u)->effects);
+        dropped_calls_deinit(&(*u)->dropped);
         free(*u);
         *u = NULL;
     }
@@ -126,6 +129,26 @@ static struct timings moves_of(const struct narrate *u)
     return found;
 }
 
+static void summarise_calls(struct narrate *u, int64_t at_us)
+{
+    const uint32_t kept = u->effects.kept_calls;
+    const unsigned long long legs = u->dropped.fleet_legs + u->dropped.sip_legs;
+    if (kept == 0 && legs > 0) {
+        put(u, at_us, "           %llu %s dropped", legs,
+            plural_of(legs, "leg in setup was", "legs in setup were"));
+    } else if (kept > 0) {
+        put(u, at_us, "           %u %s in a call and kept %s media; %llu %s dropped", kept,
+            plural_of(kept, "was", "were"), plural_of(kept, "its", "their"), legs,
+            plural_of(legs, "leg in setup was", "legs in setup were"));
+    }
+
+    const unsigned long long callers = dropped_calls_callers(&u->dropped);
+    if (callers > 0) {
+        put(u, at_us, "           %llu %s disconnected", callers,
+            plural_of(callers, "caller was", "callers were"));
+    }
+}
+
 /* Print how many devices moved, and how fast; only once. */
 static void summarise(struct narrate *u)
 {
@@ -144,16 +167,7 @@ static void summarise(struct narrate *u)
                  topology_name(u->topology, u->new_home), (long long)t.p50 / 1000,
                  (long long)t.p99 / 1000);
     }
-
-    const uint32_t kept = u->effects.kept_calls;
-    if (kept == 0 && u->dropped > 0) {
-        put(u, at_us, "           %u %s dropped", u->dropped,
-            plural_of(u->dropped, "leg in setup was", "legs in setup were"));
-    } else if (kept > 0) {
-        put(u, at_us, "           %u %s in a call and kept %s media; %u %s in setup %s dropped",
-            kept, plural_of(kept, "was", "were"), plural_of(kept, "its", "their"), u->dropped,
-            plural_of(u->dropped, "leg", "legs"), plural_of(u->dropped, "was", "were"));
-    }
+    summarise_calls(u, at_us);
 }
 
 void narrate_flush(struct narrate *u, bool with_sum)
@@ -312,12 +326,18 @@ static void summarise_sip(struct narrate *u)
     }
 }
 
+static void take_figures(struct narrate *u, const struct event *e)
+{
+    effects_take(&u->effects, e);
+    dropped_calls_take(&u->dropped, &u->effects.state, e);
+}
+
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct narrate *u = context;
     (void)line;
     if (e->at.us < u->printed_from_us) {
-        effects_take(&u->effects, e);
+        take_figures(u, e);
         return;
     }
 
@@ -327,9 +347,8 @@ static void each_event(void *context, const struct event *e, const char *line)
     if (e->kind == EVENT_REGISTERED && u->effects.by_device[e->device.v].waits) {
         u->new_home = e->peer;
     }
-    u->dropped += e->kind == EVENT_CALL_END && e->reason == REASON_DROPPED_IN_SETUP;
 
-    effects_take(&u->effects, e);
+    take_figures(u, e);
     print_event(u, e);
     follow_sip(u, e->at.us);
 }

@@ -9,6 +9,8 @@
  * there is none. Every start of a node repeats the event, so one whose term a node has already
  * reported begins nothing. */
 const struct event *eras_next(const struct history *h, const struct event *last);
+/* The same event by event: whether `e` begins an era. `*term` is the highest so far, 0 at first. */
+bool eras_take(int64_t *term, const struct event *e);
 
 /* The first term of the era in which the node that logged `e` was at that time; 0: the first era.
  * An old member that missed a recovery stays in the old era. */

@@ -45,7 +45,6 @@ struct sip_leg {
     struct call_id call; /* its last */
     int64_t answer_us;
     int64_t preserved_us; /* it lost its own CallManager, or that of the other party, in a talk */
-    int64_t dropped_us;   /* the same before the answer */
     uint32_t refused, features; /* keys that its node refused, and took, after preserved_us */
 };
 
@@ -73,8 +72,6 @@ static void take_leg_event(struct sip_leg *leg, const struct event *e)
         leg->preserved_us = e->at.us;
     } else if (e->kind == EVENT_CALL_STATE && leg->answer_us == 0) {
         leg->answer_us = e->at.us;
-    } else if (e->kind == EVENT_CALL_END && e->reason == REASON_DROPPED_IN_SETUP) {
-        leg->dropped_us = e->at.us;
     }
 }
 
@@ -116,12 +113,9 @@ static struct sip_leg leg_of(const struct history *h, const struct event *begin)
     }
 
     /* A dead node logs nothing, and sends no BYE. */
-    if (death_us != HISTORY_FOREVER && leg.preserved_us == 0) {
-        if (leg.answer_us != 0 && !is_talk_dropped(h, leg.call)) {
-            leg.preserved_us = death_us;
-        } else {
-            leg.dropped_us = death_us;
-        }
+    if (death_us != HISTORY_FOREVER && leg.preserved_us == 0 && leg.answer_us != 0 &&
+        !is_talk_dropped(h, leg.call)) {
+        leg.preserved_us = death_us;
     }
     return leg;
 }
@@ -143,7 +137,6 @@ struct sip_history_legs sip_history_legs(const struct history *h, int64_t from_u
         const struct sip_leg leg = leg_of(h, e);
         sum.talks += is_counted(h, from_us, leg.answer_us);
         sum.preserved += is_counted(h, from_us, leg.preserved_us);
-        sum.dropped += is_counted(h, from_us, leg.dropped_us);
         sum.refused += leg.refused;
         sum.features += leg.features;
     }

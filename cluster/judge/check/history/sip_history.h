@@ -13,10 +13,10 @@ bool sip_history_in_call(const struct history *h, struct call_id call);
 /* Whether a SIP phone transferred it, perhaps to a route point that it had passed before. */
 bool sip_history_transferred(const struct history *h, struct call_id call);
 
-/* The legs that were answered, preserved or dropped in the part of the run that is judged, by
+/* The legs that were answered or preserved in the part of the run that is judged, by
  * the events of their nodes, and the keys that were refused or taken in a preserved leg. */
 struct sip_history_legs {
-    uint64_t talks, preserved, dropped, refused, features;
+    uint64_t talks, preserved, refused, features;
 };
 
 struct sip_history_legs sip_history_legs(const struct history *h, int64_t from_us);

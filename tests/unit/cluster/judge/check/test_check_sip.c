@@ -148,7 +148,6 @@ TEST(test_check_sip__a_talk_that_outlives_its_node_is_preserved)
     const struct sip_history_legs legs = sip_history_legs(&good, 0);
     assert_int_equal(legs.talks, 2);
     assert_int_equal(legs.preserved, 1);
-    assert_int_equal(legs.dropped, 1);
     history_free(&good);
 }
 
@@ -164,7 +163,6 @@ TEST(test_check_sip__a_talk_whose_other_party_was_dropped_is_not_preserved)
     good_run_finish();
     const struct sip_history_legs legs = sip_history_legs(&good, 0);
     assert_int_equal(legs.preserved, 0);
-    assert_int_equal(legs.dropped, 2);
     history_free(&good);
 }
 
