@@ -18,6 +18,9 @@
 #define LABELS_MAX  256
 #define COLUMN      8 /* with many faults, those within this many pixels share a line */
 
+#define UNORDERED    ", not ordered"
+#define STALL_COLOUR "var(--soft)"
+
 int64_t chart_origin(const struct judged *j)
 {
     return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
@@ -97,7 +100,7 @@ struct label {
     int lane;        /* counted from the bottom; LANES: there is no room */
     bool fault;
     uint32_t more; /* how many other labels share this line */
-    char text[NAME_LEN + EVENT_TEXT_LEN + 8];
+    char text[NAME_LEN + EVENT_TEXT_LEN + sizeof UNORDERED + 8];
 };
 
 struct labels {
@@ -135,7 +138,8 @@ static void add_labels(const struct history *h, struct plot_span s, const struct
     struct label label = {.x = plot_x(s, o->from), .lane = LANES, .fault = true};
 
     if (o->from >= s.from && o->from <= s.until) {
-        snprintf(label.text, sizeof label.text, "%s%s%s", name, name[0] != '\0' ? ": " : "", what);
+        snprintf(label.text, sizeof label.text, "%s%s%s%s", name, name[0] != '\0' ? ": " : "", what,
+                 o->outside ? UNORDERED : "");
         add_label(l, &label);
     }
     if (o->until >= s.from && o->until <= s.until) {
@@ -185,11 +189,12 @@ static bool is_free(const struct labels *l, const struct label *label, int lane)
 
 /* Collect the labels and assign their lanes. The highest lane is reserved for the first fault, so
  * that its label is always shown. */
-static void find_labels(const struct history *h, struct plot_span s, struct labels *l)
+static void find_labels(const struct judged *j, struct plot_span s, struct labels *l)
 {
+    const struct history *h = &j->run.history;
     l->column = 2 * h->outages_all_n > LABELS_MAX ? COLUMN : 1;
     for (uint32_t i = 0; i < h->outages_all_n; i++) {
-        if (h->outages[i].injected) {
+        if (h->outages[i].injected && !run_figures_is_stall(&j->figures, &h->outages[i])) {
             add_labels(h, s, &h->outages[i], l);
         }
     }
@@ -248,6 +253,7 @@ static void draw_label(FILE *f, const struct label *l)
 static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint64_t sides,
                       struct legend *legend)
 {
+    const bool several = j->run.history.index.pairs_n > 1;
     int drawn = 0; /* the right edge of the last bar; bars hidden by it are skipped */
     struct plot_span gap;
     size_t cursor = 0;
@@ -259,7 +265,8 @@ static void mark_gaps(FILE *f, const struct judged *j, struct plot_span s, uint6
             drawn = x + max(width, 2);
             fprintf(f, "<rect x=%d y=%d width=%d height=6 fill=\"var(--dim)\"/>", x, TOP - 7,
                     max(width, 2));
-            legend_add(legend, LEGEND_BAND, "var(--dim)", "no active PG side");
+            legend_add(legend, LEGEND_BAND, "var(--dim)",
+                       several ? "a PG pair without an active side" : "no active PG side");
         }
     }
 }
@@ -283,6 +290,33 @@ static void marks(FILE *f, const struct judged *j, struct plot_span s, const str
     }
 }
 
+static void draw_stall(FILE *f, int x, int width, int y, int height, int64_t length_us)
+{
+    char time[PAGE_TIME_LEN];
+    fprintf(f,
+            "<rect class=stall x=%d y=%d width=%d height=%d fill=\"" STALL_COLOUR
+            "\"><title>the machine stalled for %s</title></rect>",
+            x, y, max(width, 2), height, page_time(length_us, time));
+}
+
+/* Draw the stalls that the figures leave out, as a bar under the plot. */
+static void mark_stalls(FILE *f, const struct stalls *all, struct plot_span s,
+                        struct legend *legend)
+{
+    int drawn = 0; /* the right edge of the last bar; bars hidden by it are skipped */
+
+    for (size_t i = stalls_after(all, s.from); i < all->n && all->at[i].from_us < s.until; i++) {
+        const struct stalls_one *stall = &all->at[i];
+        const int x = plot_x(s, stall->from_us);
+        const int width = plot_x(s, stall->until_us) - x;
+        if (x + width >= drawn) {
+            drawn = x + max(width, 2);
+            draw_stall(f, x, width, TOP + HEIGHT + 1, 4, stall->until_us - stall->from_us);
+            legend_add(legend, LEGEND_BAND, STALL_COLOUR, "the machine stalled");
+        }
+    }
+}
+
 void chart_stack(FILE *f, const struct judged *j, struct plot_span s, struct legend *legend)
 {
     const struct history *h = &j->run.history;
@@ -301,6 +335,7 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s, struct leg
     if (layer(f, counts, base, total, "var(--none)")) {
         legend_add(legend, LEGEND_AREA, "var(--none)", "out of service");
     }
+    mark_stalls(f, &j->figures.effects.stalls, s, legend);
 
     fprintf(f, "<text x=%d y=%d text-anchor=end>%u</text>", PLOT_LEFT - 8, TOP + 4, total);
     fprintf(f, "<text x=%d y=%d text-anchor=end>0</text>", PLOT_LEFT - 8, TOP + HEIGHT + 4);
@@ -311,10 +346,9 @@ void chart_stack(FILE *f, const struct judged *j, struct plot_span s, struct leg
 
 void chart_phones(FILE *f, const struct judged *j, struct plot_span s, int64_t zero_us)
 {
-    const struct history *h = &j->run.history;
     struct legend legend = {0};
     struct labels *labels = memory_new(1, sizeof *labels);
-    find_labels(h, s, labels);
+    find_labels(j, s, labels);
     int above = max(labels->lanes - 1, 0) * LANE_HEIGHT;
 
     fprintf(f,
@@ -331,8 +365,10 @@ void chart_phones(FILE *f, const struct judged *j, struct plot_span s, int64_t z
 }
 
 /* Draw the outages of process `v` over its bar. An outage of a service covers the lower half. */
-static void draw_outages(FILE *f, const struct history *h, struct plot_span s, uint16_t v, int top)
+static void draw_outages(FILE *f, const struct judged *j, struct plot_span s, uint16_t v, int top)
 {
+    const struct history *h = &j->run.history;
+
     /* The right edge of the last outage drawn; outages hidden by it are skipped. */
     int process_drawn = 0;
     int service_drawn = 0;
@@ -350,6 +386,11 @@ static void draw_outages(FILE *f, const struct history *h, struct plot_span s, u
         /* Every process stops at the end of the run; that is no outage. */
         bool at_end = x == PLOT_LEFT + PLOT_COLUMNS;
         if (o->proc.v != v || at_end || x + width < *drawn) {
+            continue;
+        }
+
+        if (run_figures_is_stall(&j->figures, o)) {
+            draw_stall(f, x, width, top + 15, 4, o->until - o->from);
             continue;
         }
         *drawn = x + max(width, 3);
@@ -396,7 +437,7 @@ void chart_processes(FILE *f, const struct judged *j)
                 PLOT_LEFT, top, PLOT_COLUMNS,
                 node ? chart_colour((struct proc_id){v}) : "var(--n4)");
 
-        draw_outages(f, h, s, v, top);
+        draw_outages(f, j, s, v, top);
     }
 
     fputs("</svg></div>", f);

@@ -57,7 +57,7 @@ static const char *text_at(const json_t *settings, size_t i, const char *key)
 static const char *first_fault(const struct judged *j, char ret[FAULT_WORDS_LEN])
 {
     const struct effects *all = &j->figures.effects;
-    if (all->n == 0) {
+    if (all->faults_n == 0) {
         return "none";
     }
 

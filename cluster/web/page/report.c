@@ -349,6 +349,21 @@ static void moment_text(FILE *f, const struct topology *t, const struct event *e
     }
 }
 
+static bool is_unordered(const struct event *e)
+{
+    return (e->kind == EVENT_FAULT || e->kind == EVENT_HEAL) && event_fault_is_outside(e);
+}
+
+/* Such an event was inferred, and the operator had no part in it. */
+static void unordered_moment(FILE *f, const struct topology *t, const struct event *e)
+{
+    const char *what = event_fault(e) == FAULT_HANG ? "stands still" : "ends";
+    page_text(f, topology_name(t, e->peer));
+    fprintf(f, "<td>the process %s<br><span class=obs>", e->kind == EVENT_HEAL ? "goes on" : what);
+    page_printf(f, "%s, which nobody ordered", e->text);
+    fputs("</span></tr>", f);
+}
+
 static void moments(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
@@ -363,6 +378,11 @@ static void moments(FILE *f, const struct judged *j)
         bool before = e->at.us < zero;
         fprintf(f, "<tr><td class=n>%s%s<td class=id>", before ? "−" : "+",
                 page_time(llabs(e->at.us - zero), at));
+        if (is_unordered(e)) {
+            unordered_moment(f, h->topology, e);
+            continue;
+        }
+
         page_text(f, e->proc.v > PROCS_MAX ? "operator" : topology_name(h->topology, e->proc));
         fputs("<td>", f);
         moment_text(f, h->topology, e);

@@ -40,9 +40,9 @@ static struct axis axis_of(const struct judged *j)
     const int64_t fault_at = j->timings.fault_at;
     struct axis a = {.judged = j,
                      .zero_us = fault_at != TIMINGS_NONE ? fault_at : j->run.history.begin_us,
-                     .marks = memory_new(2 * (size_t)all->n + 1, sizeof(struct mark))};
+                     .marks = memory_new(2 * (size_t)all->faults_n + 1, sizeof(struct mark))};
 
-    for (uint32_t i = 0; i < all->n; i++) {
+    for (uint32_t i = 0; i < all->faults_n; i++) {
         const struct site_fault *fault = &all->at[i].fault;
         a.marks[a.marks_n++] = (struct mark){fault->from_us, fault, false};
         if (fault->until_us != SITE_NEVER && fault->until_us > fault->from_us) {

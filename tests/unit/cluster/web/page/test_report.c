@@ -309,6 +309,25 @@ TEST(test_report__a_legend_lists_what_its_chart_draws)
     tear_down();
 }
 
+TEST(test_report__a_stall_of_the_machine_is_not_drawn_as_a_fault)
+{
+    good_run_make();
+    const struct proc_id stalled[] = {topology_proc_named(&good_topology, "recorder"), GOOD_PUB};
+    for (size_t i = 0; i < 2; i++) {
+        struct event *late = good_run_event(EVENT_LOOP_LATE, stalled[i], GOOD_RETURN - GOOD_MS);
+        late->value = late->value2 = 1500 * GOOD_MS;
+    }
+    judge_run();
+
+    assert_true(part_has("Which nodes", "</section>", ">sub1: crash<"));
+    assert_false(part_has("Which nodes", "</section>", "hang"));
+    assert_true(part_has("Which nodes", "</section>", "</i>the machine stalled<"));
+    assert_false(part_has("<h2>Processes", "</section>", "hang"));
+    assert_true(part_has("<h2>Processes", "</section>", "the machine stalled for 1.50 s"));
+    assert_true(part_has("Key moments", "</section>", "pub<td>the process stands still"));
+    tear_down();
+}
+
 static const char *summary(void)
 {
     return json_string_value(json_object_get(answer, "summary"));
