@@ -87,7 +87,7 @@
     X(REHOMED, "REHOMED>", "how long after a fault the last idle phone had a server again")        \
     X(SWITCH, "SWITCH>", "how long after a fault the other PG side had control")                   \
     X(OUT, "OUT>", "how many agents a fault logged out")                                           \
-    X(CUT, "CUT>", "how many call records a fault cut short")                                      \
+    X(PART, "PART>", "how many partial call records a fault left: of legs cut short, or split")    \
     X(MADE, "MADE>", "how many faults of a kind a campaign made")                                  \
     X(FELT, "FELT>",                                                                               \
       "how many faults cost phones their server, or the cluster its leader or its active PG side") \

@@ -130,6 +130,22 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     grep -q "<dt>disconnected<dd>$dropped<.*<dt>cut short<dd>$cut<" run/report.html
 }
 
+@test "the table of faults counts partial records, which the ending divides into cut short and split" {
+    cat >two.yaml <<'END'
+name: two
+title: A crash and a hang
+topology: small
+faults:
+  - {at: 0s, for: 5s, fault: crash, target: sub1}
+  - {at: 10s, for: 5s, fault: hang, target: "pg:active"}
+END
+    run -0 "$REHOME" scenario run ./two.yaml --backend sim
+
+    [[ "$output" == *" OUT PART"$'\n'* && "$output" =~ ([0-9]+)" cut short; "([0-9]+)" split" ]]
+    [ "$(awk '$2 == "crash" || $2 == "hang" { n += $NF } END { print n }' <<<"$output")" = $((BASH_REMATCH[1] + BASH_REMATCH[2])) ]
+    "$REHOME" explain PART | grep '^PART.*split'
+}
+
 @test "a caller whom a trunk keeps is not disconnected, but one at a gateway without power is" {
     count() { sqlite3 "my run/run.db" "SELECT count(*) FROM leg WHERE device LIKE 'cube%' AND $1"; }
     kept="call IN (SELECT call FROM event WHERE kind = 'caller_kept')"

@@ -17,7 +17,7 @@ void fault_lines_init(struct fault_lines *t, const struct scenario_step_state *s
     effects_init(&t->effects, &state->cluster->topology, state->ops->now_us(state->ops->context));
 
     if (!state->quiet) {
-        fputs("    AT FAULT          TARGET          FOR NOTICED ELECTED REHOMED SWITCH OUT CUT\n",
+        fputs("    AT FAULT          TARGET         FOR NOTICED ELECTED REHOMED SWITCH OUT PART\n",
               stderr);
     }
 }
@@ -36,7 +36,7 @@ static void put_line(const struct effects *all, const struct effect *e)
     const struct timings *t = &e->timings;
     char whom[FAULT_WORDS_TARGET_LEN];
     put_seconds(6, 0, t->fault_at - all->at[0].timings.fault_at);
-    fprintf(stderr, " %-14s %-13s", fault_word(e->fault.kind),
+    fprintf(stderr, " %-14s %-12s", fault_word(e->fault.kind),
             fault_words_target(all->state.topology, e->fault.parts, whom));
     put_seconds(6, 1,
                 e->fault.until_us != SITE_NEVER ? e->fault.until_us - t->fault_at : TIMINGS_NONE);
@@ -44,7 +44,7 @@ static void put_line(const struct effects *all, const struct effect *e)
     put_seconds(8, 2, t->elect);
     put_seconds(8, 2, t->last_rehome);
     put_seconds(7, 2, t->pg_active);
-    fprintf(stderr, " %3u %3u\n", e->logged_out, e->records_cut);
+    fprintf(stderr, " %3u %4u\n", e->logged_out, e->records_cut);
 }
 
 void fault_lines_print(struct fault_lines *t, int64_t now_us)

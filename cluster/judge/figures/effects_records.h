@@ -1,4 +1,4 @@
-/* effects_records: counts the call records that each fault cut short, as the database has them.
+/* effects_records: counts the partial call records that each fault left, as the database has them.
  *
  * Both sides of a PG pair may write such a record, and both loggers store it. A logger may also
  * drop it, because it has a whole record with that key. */
