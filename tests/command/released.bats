@@ -86,6 +86,17 @@ says_all() {
     [ -z "$output" ]
 }
 
+@test "every CSV file begins with the columns of each release since 1.3.0, in their order" {
+    face_csv "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/today"
+    released=$(cat tests/compat/*/csv.txt)
+
+    while read -r heading; do
+        today=$(grep -F -- "${heading%%: *}: " "$BATS_TEST_TMPDIR/today")
+        printf 'released: %s\ntoday:    %s\n' "$heading" "$today"
+        [[ "$today," == "$heading,"* ]]
+    done <<<"$released"
+}
+
 @test "the quick commands in the manual of each release keep their exit codes and JSON keys" {
     for manual in tests/compat/*/manual.jsonl; do
         python3 -B tests/compat/manual.py check "${manual%/*}"

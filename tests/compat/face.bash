@@ -58,6 +58,21 @@ face_later_json() {
 }
 face_chaos=(--backend sim --topology small --duration 5s)
 
+# face_csv FOLDER: prints "LOOK: HEADING" for each kind of CSV file that the commands write.
+face_csv() {
+    local look
+    "$REHOME" sim --scenario subscriber-fails --seeds 1 --report "$1/csv-run" --quiet >/dev/null
+    for look in events "events --kind fault" "events --kind raft_state" "events --kind call_end" calls tcd; do
+        # shellcheck disable=SC2086 # split into words on purpose
+        "$REHOME" $look --run "$1/csv-run" --csv | sed -n "1s/^/$look --csv: /p"
+    done
+
+    "$REHOME" sweep election-timeout --vary raft.voters=3 --seeds 1 --report "$1/csv-sweep" --json >/dev/null 2>&1
+    sed -n '1s/^/trials.csv: /p' "$1/csv-sweep/trials.csv"
+    "$REHOME" topology import docs/example-export -o "$1/csv-site.yaml" --json </dev/null >/dev/null 2>&1
+    sed -n '1s/^/devices.csv: /p' "$1/csv-site-devices.csv"
+}
+
 # face_junit FOLDER: the names of the suites and cases in the JUnit files of a chaos run, a campaign and a scenario.
 face_junit() {
     "$REHOME" chaos "${face_chaos[@]}" --seed 1 --junit "$1/chaos.xml" --quiet >/dev/null

@@ -280,23 +280,32 @@ static void add_key_once(json_t *keys, struct naming naming)
     json_array_append_new(keys, json_string(key));
 }
 
-json_t *event_text_keys(enum event_kind kind)
+static void add_value_keys(json_t *keys, enum event_kind wanted, enum event_kind from,
+                           enum event_kind until)
 {
-    json_t *keys = json_pack("[s, s]", "at", "at_us");
-#define COLUMN(column, ...) json_array_append_new(keys, json_string(#column));
-    EVENT_COMMON_COLUMNS(COLUMN, COLUMN)
-
-    for (enum event_kind k = EVENT_NONE; k < EVENT_COUNT; k++) {
-        if (kind == EVENT_NONE || k == kind) {
+    for (enum event_kind k = from; k < until; k++) {
+        if (wanted == EVENT_NONE || k == wanted) {
             add_key_once(keys, namings[k].value);
             add_key_once(keys, namings[k].value2);
         }
     }
+}
 
-    /* These come last, so that the older columns of a CSV file keep their places. */
+/* A released column of a CSV file keeps its place. So the values of events that are younger than
+ * the columns of faults come after those. */
+json_t *event_text_keys(enum event_kind kind)
+{
+    const enum event_kind younger = EVENT_WRITE_DUE + 1;
+    json_t *keys = json_pack("[s, s]", "at", "at_us");
+#define COLUMN(column, ...) json_array_append_new(keys, json_string(#column));
+    EVENT_COMMON_COLUMNS(COLUMN, COLUMN)
+
+    add_value_keys(keys, kind, EVENT_NONE, younger);
     if (kind == EVENT_NONE || kind == EVENT_FAULT || kind == EVENT_HEAL) {
         EVENT_FAULT_COLUMNS(COLUMN, COLUMN)
     }
 #undef COLUMN
+
+    add_value_keys(keys, kind, younger, EVENT_COUNT);
     return keys;
 }

@@ -10,6 +10,7 @@
 #define LATENCY(key, title)        key "_ms", title, "ms", "replication", key "_us", 1
 #define COUNT(section, key, title) key, title, "", section, key, MEASURE_ONE
 
+/* A new one goes last, because this is the order of the columns in trials.csv. */
 static const struct measure measures[] = {
     {TIMING("detect_ms", "Time until the fault is noticed")},
     {TIMING("elect_ms", "Time until a new leader")},

@@ -116,6 +116,16 @@ json_t *sweep_data_json(const struct sweep *s)
 
 /* -- CSV. -- */
 
+/* A released column keeps its place, so any further measure comes after `reason`. */
+#define MEASURES_BEFORE_REASON 25
+
+static void add_measures(json_t *columns, uint32_t from, uint32_t until)
+{
+    for (uint32_t i = from; i < until; i++) {
+        json_array_append_new(columns, json_string(measure_at(i)->key));
+    }
+}
+
 static json_t *columns_of(const struct sweep *s)
 {
     json_t *settings = json_object();
@@ -131,13 +141,12 @@ static json_t *columns_of(const struct sweep *s)
     json_decref(settings);
 
     json_array_append_new(columns, json_string("verdict"));
-    for (uint32_t i = 0; i < MEASURES; i++) {
-        json_array_append_new(columns, json_string(measure_at(i)->key));
-    }
+    add_measures(columns, 0, MEASURES_BEFORE_REASON);
     json_array_append_new(columns, json_string("unplayed"));
     json_array_append_new(columns, json_string("put_off"));
     json_array_append_new(columns, json_string("run"));
     json_array_append_new(columns, json_string("reason"));
+    add_measures(columns, MEASURES_BEFORE_REASON, MEASURES);
     return columns;
 }
 
