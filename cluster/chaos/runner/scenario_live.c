@@ -5,6 +5,7 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/config.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -131,13 +132,21 @@ static void read_events(void *context, tail_event *each, void *each_context)
     tail_read(live->tail, each, each_context);
 }
 
+/* The newest write of the setting `fallback`. */
+struct fallback_write {
+    int64_t index;
+    bool manual;
+};
+
+/* A node that replays its log reports earlier settings again. */
 static void note_fallback(void *context, const struct event *e, const char *line)
 {
     (void)line;
-    bool *manual = context;
+    struct fallback_write *newest = context;
     const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
-    if (value != NULL) {
-        *manual = strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0;
+    if (value != NULL && event_config_written_index(e) >= newest->index) {
+        newest->index = event_config_written_index(e);
+        newest->manual = strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0;
     }
 }
 
@@ -145,12 +154,12 @@ static void note_fallback(void *context, const struct event *e, const char *line
 static bool fallback_is_manual(void *context)
 {
     const struct scenario_live *live = context;
-    bool manual = false;
+    struct fallback_write newest = {0};
     struct tail *tail = tail_new(live->cluster, live->cluster->began_us);
 
-    tail_read(tail, note_fallback, &manual);
+    tail_read(tail, note_fallback, &newest);
     tail_free(&tail);
-    return manual;
+    return newest.manual;
 }
 
 struct scenario_step_ops scenario_live(struct scenario_live *live)

@@ -355,6 +355,9 @@ static void take_call_end(struct effects *all, const struct event *e)
 static void take_stage(struct effects *all, const struct event *e)
 {
     struct effects_device *d = &all->by_device[e->device.v];
+    if (node_deaths_is_echo(&all->deaths, e)) {
+        return;
+    }
 
     switch ((int)e->kind) {
     case EVENT_LINK_DOWN:

@@ -4,6 +4,7 @@
 #define CLUSTER_JUDGE_FIGURES_EFFECTS_H
 
 #include "cluster/judge/figures/downtime.h"
+#include "cluster/judge/figures/node_deaths.h"
 #include "cluster/judge/figures/routing_pause.h"
 #include "cluster/judge/figures/stalls.h"
 #include "cluster/judge/figures/timings.h"
@@ -106,6 +107,7 @@ struct effects {
     size_t cuts_n, cuts_room;
     uint64_t served; /* the nodes that have had a lease since they last joined */
     struct proc_id leader;
+    struct node_deaths deaths;
     struct proc_id active[PROCS_MAX + 1]; /* the last active side, by the first side of its pair */
 };
 

@@ -6,25 +6,31 @@
 #define CLUSTER_JUDGE_FIGURES_NODE_DEATHS_H
 
 #include "node/base/event.h"
+#include "node/base/proc_set.h"
 
 /* All zero at first. */
 struct node_deaths {
     struct proc_id leader; /* none: the events so far show none */
     struct incarnation life;
+    uint64_t started; /* none of these leads without a raft_serving among the events */
 };
 
 /* Call it for every event. Returns true for a node_down that only repeats the leader's. */
 static inline bool node_deaths_is_echo(struct node_deaths *d, const struct event *e)
 {
     if (e->kind == EVENT_RAFT_SERVING) {
-        *d = (struct node_deaths){e->proc, e->incarnation};
+        d->leader = e->proc;
+        d->life = e->incarnation;
+    } else if (e->kind == EVENT_PROCESS_START) {
+        d->started |= proc_set_of(e->proc);
     }
     if (e->kind != EVENT_NODE_DOWN) {
         return false;
     }
 
     const bool leads = proc_id_eq(e->proc, d->leader) && incarnation_eq(e->incarnation, d->life);
-    return proc_id_eq(e->proc, e->peer) || (proc_id_some(d->leader) && !leads);
+    const bool may_lead = !proc_id_some(d->leader) && !proc_set_has(d->started, e->proc);
+    return proc_id_eq(e->proc, e->peer) || !(leads || may_lead);
 }
 
 #endif

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/figures/dropped_calls.h"
 #include "cluster/judge/figures/effects.h"
+#include "cluster/judge/figures/node_deaths.h"
 #include "cluster/lab/operator/tail.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
@@ -31,6 +32,7 @@ struct narrate {
     bool quiet;
     struct effects effects;
     struct dropped_calls dropped;
+    struct node_deaths deaths;
     uint64_t last_fault;     /* the id and kind of the last event of a cut that was printed */
     struct proc_id new_home; /* the node that the last displaced device registered with */
     bool sip_was_out;        /* some SIP phone was, at the last event */
@@ -229,7 +231,7 @@ static void print_event(struct narrate *u, const struct event *e)
                  (long long)event_raft_serving_term(e));
         break;
     case EVENT_NODE_DOWN:
-        if (!u->node_down && !proc_id_eq(e->proc, e->peer)) {
+        if (!u->node_down) {
             u->node_down = true;
             add_line(u, e->at.us, "raft", "the registry considers %s dead",
                      topology_name(u->topology, e->peer));
@@ -336,7 +338,8 @@ static void each_event(void *context, const struct event *e, const char *line)
 {
     struct narrate *u = context;
     (void)line;
-    if (e->at.us < u->printed_from_us) {
+    const bool echo = node_deaths_is_echo(&u->deaths, e);
+    if (e->at.us < u->printed_from_us || echo) {
         take_figures(u, e);
         return;
     }

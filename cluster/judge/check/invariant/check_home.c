@@ -7,6 +7,7 @@
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/config.h"
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -298,12 +299,20 @@ static int64_t manual_until(const struct history *h)
     }
 
     int64_t until = 0;
+    int64_t newest = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
         const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
-        if (value != NULL && strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0) {
+
+        /* A node that replays its log reports earlier settings again. */
+        if (value == NULL || event_config_written_index(e) < newest) {
+            continue;
+        }
+
+        newest = event_config_written_index(e);
+        if (strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0) {
             until = HISTORY_FOREVER;
-        } else if (value != NULL) {
+        } else {
             until = min(until, e->at.us);
         }
     }

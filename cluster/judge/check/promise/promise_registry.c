@@ -7,6 +7,7 @@
 #include "node/base/minmax.h"
 #include "node/base/workload_key.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define MS 1000
@@ -75,24 +76,96 @@ static uint64_t count(const struct history *h, struct promise_period period, enu
     return n;
 }
 
-/* Count the writes that were accepted or refused (`kind`): of user data, whose key is a phone
- * number, or else of configuration. */
-static uint64_t count_writes(const struct history *h, struct promise_period period,
-                             enum event_kind kind, bool user)
+/* Whether the write is of user data, whose key is a phone number, and not of configuration. */
+static bool is_user_data(const struct history *h, const struct event *e)
+{
+    char number[NUMBER_LEN] = "";
+    const size_t length = strcspn(e->text, "=");
+    if (length >= sizeof number) {
+        return false;
+    }
+
+    memcpy(number, e->text, length);
+    return device_id_some(topology_number(h->topology, number)) || workload_key_is_forward(number);
+}
+
+static uint64_t count_refused(const struct history *h, struct promise_period period, bool user)
 {
     uint64_t n = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        char number[NUMBER_LEN] = "";
-        size_t length = strcspn(e->text, "=");
-        if (e->kind != kind || !promise_period_has(period, e) || length >= sizeof number) {
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        n += e->kind == EVENT_WRITE_REFUSED && promise_period_has(period, e) &&
+             is_user_data(h, e) == user;
+    }
+    return n;
+}
+
+/* The newest entry that any node has applied, and the node that did so first. */
+struct newest {
+    int64_t index;
+    struct proc_id node;
+    struct incarnation life;
+};
+
+/* Call it for every event. Returns true for the first report of a write: every node logs each one,
+ * and again when it replays its log. One entry may hold several writes. */
+static bool is_new_write(struct newest *newest, const struct event *e)
+{
+    if (e->kind == EVENT_RAFT_SNAPSHOT && event_raft_snapshot_index(e) >= newest->index) {
+        *newest = (struct newest){.index = event_raft_snapshot_index(e)};
+    }
+    if (e->kind != EVENT_CONFIG_WRITTEN) {
+        return false;
+    }
+
+    const int64_t index = event_config_written_index(e);
+    if (index == 0) {
+        return true; /* older nodes log no index */
+    }
+    if (index > newest->index) {
+        *newest = (struct newest){index, e->proc, e->incarnation};
+    }
+    return index == newest->index && proc_id_eq(e->proc, newest->node) &&
+           incarnation_eq(e->incarnation, newest->life);
+}
+
+/* When the workload asked for the write; the time of the write itself if it did not. */
+static int64_t asked_us(const struct history *h, const struct event *written)
+{
+    const size_t length = strcspn(written->text, "=");
+    if (!workload_key_is(written->text) || written->text[length] == '\0') {
+        return written->at.us;
+    }
+
+    const int64_t content = strtoll(written->text + length + 1, NULL, 10);
+    for (size_t i = (size_t)(written - h->events); i > 0; i--) {
+        const struct event *e = &h->events[i - 1];
+        if (e->kind == EVENT_WRITE_ASKED && event_write_asked_content(e) == content &&
+            strlen(e->text) == length && strncmp(e->text, written->text, length) == 0) {
+            return e->at.us;
+        }
+    }
+    return written->at.us;
+}
+
+/* The writes that took effect in a period. `earlier` of them were on their way when it began: such
+ * an entry may wait in a log until there is a leader again. */
+struct written {
+    uint64_t all, earlier;
+};
+
+static struct written count_written(const struct history *h, struct promise_period period,
+                                    bool user)
+{
+    struct written n = {0};
+    struct newest newest = {0};
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (!is_new_write(&newest, e) || !promise_period_has(period, e) ||
+            is_user_data(h, e) != user) {
             continue;
         }
 
-        memcpy(number, e->text, length);
-        const bool forward =
-            device_id_some(topology_number(h->topology, number)) || workload_key_is_forward(number);
-        n += forward == user;
+        n.all++;
+        n.earlier += asked_us(h, e) < after_delay(period).from;
     }
     return n;
 }
@@ -221,12 +294,11 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
         return;
     }
 
-    struct promise_period late = after_delay(away);
-    uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, false);
-    uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, false);
+    const struct written writes = count_written(h, away, false);
+    uint64_t refused = count_refused(h, away, false);
+    uint64_t written = writes.all - writes.earlier;
 
-    cases_excuse(&ret->cases, count_writes(h, away, EVENT_CONFIG_WRITTEN, false) - written,
-                 INCIDENT_IN_FLIGHT);
+    cases_excuse(&ret->cases, writes.earlier, INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
                  "configuration refused %llu times and written %llu times without the publisher",
                  (unsigned long long)refused, (unsigned long long)written);
@@ -241,8 +313,8 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
         return;
     }
 
-    uint64_t refused = count_writes(h, away, EVENT_WRITE_REFUSED, true);
-    uint64_t written = count_writes(h, away, EVENT_CONFIG_WRITTEN, true);
+    uint64_t refused = count_refused(h, away, true);
+    uint64_t written = count_written(h, away, true).all;
     check_report(ret, check_verdict(ret, written, refused),
                  "user data written %llu times and refused %llu times without the publisher",
                  (unsigned long long)written, (unsigned long long)refused);
@@ -325,12 +397,11 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
         return;
     }
 
-    struct promise_period late = after_delay(period);
-    uint64_t refused = count_writes(h, period, EVENT_WRITE_REFUSED, true);
-    uint64_t written = count_writes(h, late, EVENT_CONFIG_WRITTEN, true);
+    const struct written writes = count_written(h, period, true);
+    uint64_t refused = count_refused(h, period, true);
+    uint64_t written = writes.all - writes.earlier;
 
-    cases_excuse(&ret->cases, count_writes(h, period, EVENT_CONFIG_WRITTEN, true) - written,
-                 INCIDENT_IN_FLIGHT);
+    cases_excuse(&ret->cases, writes.earlier, INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
                  "user data refused %llu times and written %llu times", (unsigned long long)refused,
                  (unsigned long long)written);

@@ -128,10 +128,15 @@ struct drain {
     bool stayed;
 };
 
-static bool ends_drain(const struct event *e)
+static bool ends_drain(const struct history *h, const struct event *e)
 {
-    return e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_REGISTERED ||
-           e->kind == EVENT_DEVICE_LOST || e->kind == EVENT_FALLBACK_ENDED;
+    /* A node that catches up or replays its log reports earlier owners again. */
+    if (e->kind == EVENT_OWNER_CHANGED) {
+        const struct history_owned *before = history_owned(h, e->device, e->at.us - 1);
+        return before == NULL || e->epoch > (proc_id_some(e->peer) ? before->given : before->taken);
+    }
+    return e->kind == EVENT_REGISTERED || e->kind == EVENT_DEVICE_LOST ||
+           e->kind == EVENT_FALLBACK_ENDED;
 }
 
 /* The drains since the start of the fault, not only since its end: a gateway that goes home in
@@ -162,7 +167,7 @@ static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
         for (uint32_t k = key_index_before(row, i + 1); k < row.n && d->until == HISTORY_FOREVER;
              k++) {
             const struct event *end = &h->events[row.at[k]];
-            if (device_id_eq(end->device, e->device) && ends_drain(end)) {
+            if (device_id_eq(end->device, e->device) && ends_drain(h, end)) {
                 d->until = end->at.us;
                 d->stayed = end->kind == EVENT_FALLBACK_ENDED;
             }

@@ -96,10 +96,26 @@ TEST(test_check_home__home_1_catches_a_phone_that_never_goes_home)
     good_run_caught("HOME-1");
 }
 
-static void configure(const char *text, int64_t at_us)
+static struct event *configure(const char *text, int64_t at_us)
 {
     struct event *e = good_run_event(EVENT_CONFIG_WRITTEN, GOOD_PUB, at_us);
     snprintf(e->text, sizeof e->text, "%s", text);
+    return e;
+}
+
+TEST(test_check_home__home_1_takes_no_replayed_setting_for_a_new_one)
+{
+    for (int replayed = 0; replayed <= 1; replayed++) {
+        good_run_make();
+        stays_away(9);
+        configure("fallback=auto", GOOD_FAULT - 2000 * GOOD_MS)->value = 30;
+        configure("fallback=manual", GOOD_FAULT - 1000 * GOOD_MS)->value = 31;
+        configure("fallback=auto", GOOD_RETURN)->value = replayed ? 30 : 32;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, !replayed);
+        history_free(&good);
+    }
 }
 
 TEST(test_check_home__home_1_lets_a_phone_stay_while_fallback_is_configured_as_manual)

@@ -2,6 +2,7 @@
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define LOST (GOOD_FAULT + 400 * GOOD_MS) /* the surviving node loses its lease */
 
@@ -336,5 +337,89 @@ TEST(test_promise_registry__a_replaced_node_must_hear_of_its_removal_if_only_aft
         assert_int_equal(good_run_judged("S22-MEMBER")->verdict,
                          hears ? VERDICT_PASS : VERDICT_FAIL);
         history_free(&good);
+    }
+}
+
+/* -- An entry counts once. -- */
+
+static struct event *applies(struct proc_id node, int64_t at, const char *text, int64_t index)
+{
+    struct event *e = logs(EVENT_CONFIG_WRITTEN, node, at, text, REASON_NONE);
+    e->value = index;
+    return e;
+}
+
+static void says(const char *id, enum verdict verdict, const char *part)
+{
+    good_run_finish();
+    const struct check_result *r = good_run_judged(id);
+    if (r->verdict != verdict || strstr(r->observed, part) == NULL) {
+        fail_msg("%s: %s: %s", id, check_verdict_text(r->verdict), r->observed);
+    }
+    history_free(&good);
+}
+
+TEST(test_promise_registry__a_write_that_a_node_replays_is_not_new)
+{
+    static const struct {
+        const char *id, *text;
+    } rows[] = {{"S8-CONFIG", "key=value"}, {"S8-USER-DATA", "1020=1019"}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        for (int64_t index = 39; index <= 41; index++) {
+            without_quorum();
+            applies(GOOD_SUB1, GOOD_FAULT - 2000 * GOOD_MS, rows[i].text, 39);
+            applies(GOOD_SUB1, GOOD_FAULT - 1000 * GOOD_MS, rows[i].text, 40);
+            applies(GOOD_SUB1, GOOD_RETURN - GOOD_MS, rows[i].text, index)->incarnation.v++;
+
+            says(rows[i].id, index == 41 ? VERDICT_FAIL : VERDICT_PASS, "");
+        }
+    }
+}
+
+/* The run resumes a cluster, and a node without a disk gets the whole log. */
+TEST(test_promise_registry__a_write_that_a_snapshot_holds_is_not_new)
+{
+    for (int64_t index = 40; index <= 41; index++) {
+        without_quorum();
+        logs(EVENT_RAFT_SNAPSHOT, GOOD_SUB2, GOOD_MS, "loaded", REASON_NONE)->value = 40;
+        applies(GOOD_SUB2, GOOD_RETURN + 500 * GOOD_MS, "key=value", index);
+
+        says("S8-CONFIG", index == 41 ? VERDICT_FAIL : VERDICT_PASS, "");
+    }
+}
+
+TEST(test_promise_registry__each_write_of_an_entry_counts_once_for_all_nodes)
+{
+    without_quorum();
+    for (int i = 0; i < 2; i++) {
+        const struct proc_id node = i == 0 ? GOOD_SUB1 : GOOD_SUB2;
+        applies(node, GOOD_RETURN + (500 + i) * GOOD_MS, "a=1", 41);
+        applies(node, GOOD_RETURN + (500 + i) * GOOD_MS, "b=2", 41);
+    }
+
+    says("S8-CONFIG", VERDICT_FAIL, "written 2 times");
+}
+
+TEST(test_promise_registry__a_replayed_write_does_not_show_that_user_data_can_be_written)
+{
+    without_publisher();
+    good_run_find(EVENT_CONFIG_WRITTEN, GOOD_SUB1, GOOD_FAULT)->value = 40;
+    applies(GOOD_SUB2, GOOD_FAULT - 1000 * GOOD_MS, "1020=", 40);
+
+    says("S7-USER-DATA", VERDICT_INCONCLUSIVE, "written 0 times");
+}
+
+/* The entry reached sub1 just before the majority died, and is committed when sub2 is back. */
+TEST(test_promise_registry__the_next_leader_may_commit_what_the_publisher_had_accepted)
+{
+    for (int before = 0; before <= 1; before++) {
+        without_quorum();
+        const int64_t asked = GOOD_FAULT + (before ? -1 : 5000) * GOOD_MS;
+        logs(EVENT_WRITE_ASKED, GOOD_RECORDER, asked, "note.rehome-trial-1", REASON_NONE)->value2 =
+            7;
+        applies(GOOD_SUB1, GOOD_RETURN + 500 * GOOD_MS, "note.rehome-trial-1=7", 41);
+
+        says("S8-CONFIG", before ? VERDICT_PASS : VERDICT_FAIL, "");
     }
 }

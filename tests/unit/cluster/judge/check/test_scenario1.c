@@ -465,6 +465,23 @@ TEST(test_scenario1__two_gateways_that_drain_at_once_are_caught)
     good_run_caught("S1-HOME-GATEWAYS");
 }
 
+TEST(test_scenario1__an_owner_that_a_node_replays_ends_no_drain)
+{
+    good_run_make();
+    spoil_two_gateways_that_drain_at_once();
+
+    const size_t n = good.events_n;
+    for (const struct event *drain = good_events; drain < good_events + n; drain++) {
+        if (drain->kind == EVENT_DRAIN) {
+            struct event *e = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB1, drain->at.us + 1);
+            e->device = drain->device;
+            e->peer = GOOD_SUB1;
+            e->epoch = 1;
+        }
+    }
+    good_run_caught("S1-HOME-GATEWAYS");
+}
+
 TEST(test_scenario1__a_gateway_that_falls_back_without_draining_is_caught)
 {
     good_run_make();

@@ -66,6 +66,31 @@ static void elect(struct proc_id node, int64_t at)
     good_run_event(EVENT_RAFT_STATE, node, at)->value = RAFT_STATE_LEADER;
 }
 
+TEST_WITH(test_effects__a_death_that_a_node_replays_detects_no_fault, set_up, tear_down)
+{
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", LATER);
+    good_run_event(EVENT_NODE_DOWN, GOOD_SUB1, LATER + GOOD_MS)->peer = GOOD_PUB;
+    good_run_event(EVENT_NODE_DOWN, GOOD_SUB2, LATER + 700 * GOOD_MS)->peer = GOOD_PUB; /* leads */
+    find();
+
+    assert_int_equal(all.at[1].timings.detect, 700 * GOOD_MS);
+}
+
+TEST(test_effects__a_node_that_has_started_and_not_served_only_repeats_a_death)
+{
+    struct node_deaths deaths = {0};
+    const struct event start = {.kind = EVENT_PROCESS_START, .proc = GOOD_SUB1};
+    const struct event down = {.kind = EVENT_NODE_DOWN, .proc = GOOD_SUB1, .peer = GOOD_PUB};
+    const struct event serves = {.kind = EVENT_RAFT_SERVING, .proc = GOOD_SUB1};
+    assert_false(node_deaths_is_echo(&deaths, &down));
+
+    (void)node_deaths_is_echo(&deaths, &start);
+    assert_true(node_deaths_is_echo(&deaths, &down));
+
+    (void)node_deaths_is_echo(&deaths, &serves);
+    assert_false(node_deaths_is_echo(&deaths, &down));
+}
+
 TEST_WITH(test_effects__timings_count_from_the_fault, set_up, tear_down)
 {
     find();
