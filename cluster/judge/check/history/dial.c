@@ -1,7 +1,12 @@
 #include "cluster/judge/check/history/dial.h"
 
+#include "cluster/judge/check/history/expected_service.h"
+#include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+
+#define FORWARDS_LOGGED_SINCE 3 /* of EVENT_SERVICE_REVISION */
 
 bool dial_begins(const struct history *h, const struct event *e)
 {
@@ -51,16 +56,19 @@ bool dial_is_served(const struct history *h, const struct dial *dial)
     return dial->ring != NULL && topology_agent_by_device(h->topology, dial->ring->device, &agent);
 }
 
-bool dial_was_forwarded(const struct history *h, struct call_id call)
+bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    const struct key_index_row row = key_index_of(&h->index.by_call, caller->call.v);
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_CALL_FORWARDED && call_id_eq(e->call, call)) {
+        if (e->kind == EVENT_CALL_FORWARDED && call_id_eq(e->call, caller->call)) {
             return true;
         }
     }
-    return false;
+
+    const int64_t at = caller->begin_us;
+    return h->gaps > 0 || !expected_service_has_revision(h, FORWARDS_LOGGED_SINCE, at) ||
+           outages_unlogged(h, call_id_owner(caller->call), at, at + TOLERANCE_TRANSIT_US);
 }
 
 const struct topology_dialled *dial_route_point(const struct history *h, const char *number)

@@ -17,8 +17,9 @@ bool dial_begins(const struct history *h, const struct event *e);
 struct dial dial_follow(const struct history *h, const struct event *e);
 /* Whether the caller was served: the phone of an agent rang. */
 bool dial_is_served(const struct history *h, const struct dial *dial);
-/* Whether a node says that it followed a forward at any time in the call. */
-bool dial_was_forwarded(const struct history *h, struct call_id call);
+/* Whether a node says that it followed a forward at any time in the caller's call, or may have
+ * followed one without a trace: it was of an older release, or its events are missing. */
+bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller);
 /* The dialled number that `number` is; or NULL. */
 const struct topology_dialled *dial_route_point(const struct history *h, const char *number);
 

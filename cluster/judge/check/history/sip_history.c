@@ -2,6 +2,7 @@
 
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 bool sip_history_is(const struct history *h, struct device_id device)
 {
@@ -40,6 +41,20 @@ bool sip_history_transferred(const struct history *h, struct call_id call)
     return false;
 }
 
+uint64_t sip_history_servers(const struct history *h, struct call_id call)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool of_leg = e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE;
+        if (of_leg && call_id_eq(e->call, call) && sip_history_is(h, e->device)) {
+            nodes |= proc_set_of(e->proc);
+        }
+    }
+    return nodes;
+}
+
 /* A leg of a SIP device, as its node logged it. A time is 0 if that did not happen. */
 struct sip_leg {
     struct call_id call; /* its last */
@@ -61,6 +76,29 @@ static int64_t next_death_us(const struct history *h, const struct event *e)
         }
     }
     return HISTORY_FOREVER;
+}
+
+uint32_t sip_history_trunk_calls(const struct history *h, int64_t at)
+{
+    int64_t calls = 0;
+    for (uint32_t g = 0; g < h->topology->gateways_n; g++) {
+        const struct device_id trunk = topology_gateway(h->topology, g);
+        if (!sip_history_is(h, trunk)) {
+            continue;
+        }
+
+        const struct key_index_row row = key_index_of(&h->index.by_device, trunk.v);
+        for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= at; i++) {
+            const struct event *e = &h->events[row.at[i]];
+            const bool counts = e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_END;
+
+            /* The calls of a node that has died since have ended without an event. */
+            if (counts && device_id_eq(e->device, trunk) && next_death_us(h, e) > at) {
+                calls += e->kind == EVENT_CALL_BEGIN ? 1 : -1;
+            }
+        }
+    }
+    return (uint32_t)max(calls, INT64_C(0));
 }
 
 static void take_leg_event(struct sip_leg *leg, const struct event *e)

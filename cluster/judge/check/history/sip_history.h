@@ -13,6 +13,11 @@ bool sip_history_in_call(const struct history *h, struct call_id call);
 /* Whether a SIP phone transferred it, perhaps to a route point that it had passed before. */
 bool sip_history_transferred(const struct history *h, struct call_id call);
 
+/* The nodes that logged a leg of a SIP device in the call, as a proc_set. */
+uint64_t sip_history_servers(const struct history *h, struct call_id call);
+/* How many calls of SIP trunks were up at `at`, by the events of their nodes. */
+uint32_t sip_history_trunk_calls(const struct history *h, int64_t at);
+
 /* The legs that were answered or preserved in the part of the run that is judged, by
  * the events of their nodes, and the keys that were refused or taken in a preserved leg. */
 struct sip_history_legs {

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/arrival.h"
 
 #include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 
 #define QUEUE_FULL_MIN 256 /* fewer callers cannot have filled the router's queue */
@@ -13,7 +14,7 @@ static bool gave_up(const struct dial *d)
 static bool may_queue_be_full(const struct history *h, int64_t at)
 {
     const int64_t since = at - 2 * h->topology->traffic.patience.us;
-    uint32_t callers = 0;
+    uint32_t callers = sip_history_trunk_calls(h, at);
     for (uint32_t i = 0; i < h->topology->gateways_n; i++) {
         const struct device_id gateway = topology_gateway(h->topology, i);
         callers += history_legs(h, gateway, at) - history_legs(h, gateway, since);

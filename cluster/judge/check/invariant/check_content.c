@@ -80,12 +80,20 @@ static bool covers_start(const struct history *h, const struct ledger_entry *ent
 
 /* -- Numbers and agent. -- */
 
-static bool has_caller(const struct history_row *row, const struct history_leg *caller)
+static bool has_caller(const struct history *h, const struct history_row *row,
+                       const struct history_leg *leg, const struct history_leg *caller)
 {
     if (!row->has_ani) {
         return true;
     }
-    return caller != NULL ? strcmp(row->ani, caller->from) == 0 : row->ani[0] != '\0';
+    if (caller != NULL) {
+        return strcmp(row->ani, caller->from) == 0;
+    }
+
+    /* A SIP trunk may give no number. The phone then shows none, unless it was rung for a
+     * consultation, and joined that caller later. */
+    const bool joined_sip = call_id_some(leg->moved_from) && sip_history_in_call(h, leg->call);
+    return row->ani[0] != '\0' || leg->from[0] == '\0' || joined_sip;
 }
 
 /* A side that did not see the call routed or forwarded knows only the phone or the route point. */
@@ -95,7 +103,7 @@ static bool has_number(const struct content *c, const struct history_row *row,
     if (caller == NULL || strcmp(row->digits, caller->to) == 0) {
         return row->digits[0] != '\0';
     }
-    if (dial_was_forwarded(c->h, row->call)) {
+    if (dial_may_be_forwarded(c->h, caller)) {
         return row->digits[0] != '\0';
     }
 
@@ -122,7 +130,7 @@ static bool has_agent(const struct content *c, const struct history_row *row,
 
     const bool routed = caller != NULL && caller != leg &&
                         dial_route_point(c->h, caller->to) != NULL &&
-                        !dial_was_forwarded(c->h, row->call);
+                        !dial_may_be_forwarded(c->h, caller);
 
     /* A phone that moves logs its agent out, even while a routed call is on its way. */
     const int64_t routed_us = leg->begin_us - TOLERANCE_KEY_US;
@@ -193,7 +201,7 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
     const struct history_leg *seen_caller = from_start ? caller : NULL;
 
     uint64_t *count = &c->right;
-    if (!has_caller(row, caller)) {
+    if (!has_caller(c->h, row, leg, caller)) {
         count = &c->callers;
     } else if (!has_number(c, row, caller)) {
         count = &c->numbers;

@@ -9,7 +9,8 @@
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
-#define COINCIDENCES_MAX 2 /* so many people may really hang up just as their node is lost */
+#define COINCIDENCES_MAX  2 /* so many people may really hang up just as their node is lost */
+#define KEYS_LOGGED_SINCE 3 /* of EVENT_SERVICE_REVISION */
 
 struct tally {
     uint64_t kept, dropped, coinciding;
@@ -46,6 +47,23 @@ static bool was_being_changed(const struct history *h, struct call_id call, int6
 
         const enum key key = event_key(e);
         if (key == KEY_TRANSFER_BLIND || key == KEY_TRANSFER || key == KEY_CONFERENCE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a party can have asked for that without an event. No node logs a request that comes by
+ * CTI, and only the desktops of a fleet log their own. */
+static bool has_unlogged_keys(const struct history *h, const struct history_leg *leg)
+{
+    const bool is_old = !expected_service_has_revision(h, KEYS_LOGGED_SINCE, leg->end_us);
+    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
+
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct history_leg *party = &h->legs[row.at[i]];
+        if (call_id_eq(party->call, leg->call) && agent_id_some(party->agent) &&
+            (is_old || topology_driven(h->topology, party->agent))) {
             return true;
         }
     }
@@ -113,6 +131,8 @@ static void judge_leg(const struct history *h, const struct history_leg *leg, st
         cases_excuse(cases, 1, "the fleet or a gateway had a fault");
     } else if (!ended_in_a_talk(h, leg)) {
         return;
+    } else if (leg->reason == REASON_DROPPED_IN_SETUP && has_unlogged_keys(h, leg)) {
+        cases_excuse(cases, 1, "a desktop that logs no keys may have begun a transfer");
     } else if (dropped && t->dropped++ == 0) {
         t->first_dropped = leg;
     } else if (!dropped && t->coinciding++ == 0) {

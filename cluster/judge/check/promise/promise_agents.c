@@ -37,6 +37,27 @@ static bool settled_agent(const struct history *h, uint32_t nth, struct cases *c
     return fleet_agent(h, nth, cases, ret_info);
 }
 
+/* Whether the agent's state was up to somebody else from `from` on: a CTI client, which logs
+ * nothing, or an operator. If so, the agent is excused. */
+static bool is_directed(const struct history *h, const struct agent_info *info, int64_t from,
+                        struct cases *cases)
+{
+    if (topology_driven(h->topology, info->id) && !h->topology->cti.own_clients.desktops) {
+        cases_excuse(cases, 1, "a CTI client of your own decides on the agent's state");
+        return true;
+    }
+
+    const struct key_index_row row = key_index_of(&h->index.by_device, info->device.v);
+    for (uint32_t i = key_index_before(row, history_from(h, from)); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_AGENT_INTENT && device_id_eq(e->device, info->device)) {
+            cases_excuse(cases, 1, "an operator asked the agent for another state");
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the agent was logged in just before `at`. */
 static bool was_logged_in(const struct history *h, const struct agent_info *info, int64_t at)
 {
@@ -262,6 +283,9 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
             early++; /* the phone returned too late to require a login */
             continue;
         }
+        if (!again && is_directed(h, &info, fault->from, &ret->cases)) {
+            continue;
+        }
 
         due++;
         back += again;
@@ -473,6 +497,9 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
 
         struct agent_snapshot s = snapshot_at(h, info.id, fault->from);
         enum kept outcome = kept(h, info.id, &s, fault->from);
+        if (outcome == KEPT_NO && is_directed(h, &info, fault->from, &ret->cases)) {
+            continue;
+        }
         if (excuses[outcome] != NULL) {
             cases_excuse(&ret->cases, 1, excuses[outcome]);
         }

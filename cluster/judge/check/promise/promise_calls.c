@@ -4,9 +4,11 @@
 #include "cluster/judge/check/promise/incident_leg.h"
 #include "cluster/judge/check/promise/promise.h"
 
+#include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #define MS 1000
 
@@ -312,6 +314,13 @@ static bool has_struck_party(const struct history *h, const struct history_outag
             return true;
         }
     }
+
+    const uint64_t sip_servers = sip_history_servers(h, call);
+    PROC_SET_EACH (node, sip_servers) {
+        if (incident_took_callmanager(h, node)) {
+            return true;
+        }
+    }
     return incident_took_callmanager(h, call_id_owner(call));
 }
 
@@ -408,6 +417,11 @@ static bool was_hit_later(const struct history *h, const struct history_leg *leg
             hit = min(hit, incident_next_of(h, history_leg_server(h, party, party->begin_us)));
         }
     }
+
+    const uint64_t sip_servers = sip_history_servers(h, leg->call);
+    PROC_SET_EACH (node, sip_servers) {
+        hit = min(hit, incident_next_of(h, node));
+    }
     return hit <= (leg->open ? h->end_us : leg->end_us);
 }
 
@@ -436,6 +450,8 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
                          "a transfer or a second call tied it to a failed CallManager");
         } else if (was_hit_later(h, leg)) {
             cases_excuse(&ret->cases, 1, INCIDENT_LATER);
+        } else if (!leg->preserved && sip_history_in_call(h, leg->call)) {
+            cases_excuse(&ret->cases, 1, "a SIP device took part, and may leave when it likes");
         } else {
             bad++;
         }

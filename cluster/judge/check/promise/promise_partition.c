@@ -2,6 +2,7 @@
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
 
+#include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -152,7 +153,9 @@ void promise_partition_resets(const struct history *h, struct check_result *ret)
             int64_t from = 0;
             const int64_t back = registered_again(h, i, &from);
             resets++;
-            late += back > from + bound;
+
+            /* A SIP phone decides for itself when to register. */
+            late += back > from + bound && !sip_history_is(h, h->events[i].device);
         }
     }
 

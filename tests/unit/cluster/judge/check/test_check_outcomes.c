@@ -1,5 +1,6 @@
 /* What the checks of outcomes excuse, and what they still catch. See also test_damage.c. */
 #include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/event_values.h"
@@ -9,6 +10,7 @@
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define S    (1000 * GOOD_MS)
 #define CALL 0x0200010000000001 /* of sub1 */
@@ -25,6 +27,23 @@ static void begin(void)
         good_run_registers(d, GOOD_SUB1, 1, S, d);
     }
     good_run_event(EVENT_LOOKUP_ASKED, GOOD_RECORDER, GOOD_END);
+}
+
+/* The nodes are of release 1.2.0. */
+static void make_old(void)
+{
+    good_run_find(EVENT_SERVICE_START, GOOD_SUB1, 0)->value2 = 2;
+}
+
+/* The second gateway becomes a SIP trunk, and its node logs a leg of it. */
+static void trunk_logs(enum event_kind kind, uint64_t call, int64_t at)
+{
+    good_topology.gateways[1].sip.ip = 1;
+    good_topology.sip_n = 1;
+
+    struct event *e = good_run_event(kind, GOOD_SUB1, at);
+    e->device.v = GOOD_GATEWAY + 1;
+    e->call.v = call;
 }
 
 static struct event *at_phone(enum event_kind kind, uint32_t device, uint64_t call, int64_t at)
@@ -172,6 +191,23 @@ TEST(test_check_outcomes__not_everybody_hangs_up_just_as_the_node_is_lost)
     }
 }
 
+TEST(test_check_outcomes__a_talk_may_drop_if_a_desktop_that_logs_no_keys_is_in_it)
+{
+    enum { OLD_RELEASE, CLIENT, OTHER_CLIENT, OTHER_REASON, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        (void)talk_ends(1, c == OTHER_REASON ? REASON_NODE_LOST : REASON_DROPPED_IN_SETUP);
+        if (c == OLD_RELEASE) {
+            make_old();
+        } else {
+            good_topology.cti.drives[good_topology.cti.drives_n++] =
+                (struct topology_drive){.first = c == OTHER_CLIENT ? 5002 : 5001, .count = 1};
+        }
+
+        assert_int_equal(judged_by(check_survival_call_3) == VERDICT_FAIL, c >= OTHER_CLIENT);
+    }
+}
+
 /* -- CALL-4. -- */
 
 static void forwards(const char *text, int64_t at)
@@ -255,7 +291,99 @@ TEST(test_check_outcomes__a_key_is_judged_unless_the_other_party_has_two_calls)
     }
 }
 
+TEST(test_check_outcomes__the_callers_of_a_sip_trunk_may_fill_the_queue)
+{
+    enum { WAITING, GONE, DIED, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        for (uint64_t i = 1; i <= 512; i++) {
+            trunk_logs(EVENT_CALL_BEGIN, CALL + i, 5 * S);
+            if (c == GONE) {
+                trunk_logs(EVENT_CALL_END, CALL + i, 6 * S);
+            }
+        }
+        if (c == DIED) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", 7 * S);
+            good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash", 8 * S);
+        }
+        good_run_finish();
+        assert_int_equal(sip_history_trunk_calls(&good, 20 * S), c == WAITING ? 512 : 0);
+        history_free(&good);
+
+        dials(11, "80001", CALL, 20 * S);
+        at_phone(EVENT_CALL_END, 11, CALL, 20 * S + 1)->reason = REASON_BUSY;
+        if (c != DIED) {
+            assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, c == GONE);
+        }
+    }
+}
+
 /* -- TCD-4. -- */
+
+/* Judge the first row as the one record of the first leg. */
+static enum verdict content_of_row(void)
+{
+    struct ledger_entry entry = {.found = LEDGER_OK, .rows = (const uint32_t[]){0}, .rows_n = 1};
+    const struct ledger ledger = {.entries = &entry, .entries_n = 1};
+    struct check_result result = {0};
+
+    good_run_finish();
+    good.ledger = &ledger;
+    check_content_tcd_4(&good, &result);
+    history_free(&good);
+    return result.verdict;
+}
+
+/* A call that agent 5001 took, and a row of it that has the right times. */
+static struct history_leg *recorded_talk(void)
+{
+    struct history_leg *leg = good_run_talk(5001, CALL, 15 * S, 30 * S);
+    struct history_row *row = good_run_row(leg, 1, 30 * S);
+    row->talk_s = 14;
+    row->has_ani = true;
+    memcpy(row->ani, leg->from, sizeof row->ani);
+    return leg;
+}
+
+TEST(test_check_outcomes__a_row_lacks_a_caller_only_if_a_sip_trunk_gave_no_number)
+{
+    enum { WITHHELD, JOINED, SHOWN, SIMULATED, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        struct history_leg *leg = recorded_talk();
+        good_rows[0].ani[0] = '\0';
+        if (c != SIMULATED) {
+            good.legs_n--;
+            trunk_logs(EVENT_CALL_BEGIN, CALL, 15 * S);
+        }
+
+        if (c == JOINED) {
+            leg->moved_from.v = CALL + 1;
+        } else if (c != SHOWN) {
+            leg->from[0] = '\0';
+        }
+        assert_int_equal(content_of_row(), c <= JOINED ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
+/* The caller dials 1012, and the row has 80001. */
+TEST(test_check_outcomes__a_row_has_another_number_only_if_a_node_may_have_followed_a_forward)
+{
+    enum { LOGGED, OLD_RELEASE, EVENTS_MISSING, NO_FORWARD, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        struct history_leg *caller = &recorded_talk()[1];
+        snprintf(caller->to, sizeof caller->to, "1012");
+
+        good.gaps = c == EVENTS_MISSING;
+        if (c == LOGGED) {
+            good_run_event(EVENT_CALL_FORWARDED, GOOD_SUB1, caller->begin_us)->call.v = CALL;
+        } else if (c == OLD_RELEASE) {
+            make_old();
+        }
+        assert_int_equal(content_of_row(), c == NO_FORWARD ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
 
 /* A node that wakes from a hang shows the PG a leg whose row was cut long ago. */
 TEST(test_check_outcomes__a_leg_that_is_tracked_anew_has_a_row_without_its_past)
@@ -304,16 +432,7 @@ TEST(test_check_outcomes__a_row_lacks_its_agent_only_if_its_side_came_after_a_fa
         tracked->device = leg->device;
         tracked->value = row->key;
 
-        struct ledger_entry entry = {
-            .found = LEDGER_OK, .rows = (const uint32_t[]){0}, .rows_n = 1};
-        const struct ledger ledger = {.entries = &entry, .entries_n = 1};
-        struct check_result result = {0};
-        good_run_finish();
-        good.ledger = &ledger;
-        check_content_tcd_4(&good, &result);
-        history_free(&good);
-
-        assert_int_equal(result.verdict, late ? VERDICT_PASS : VERDICT_FAIL);
+        assert_int_equal(content_of_row(), late ? VERDICT_PASS : VERDICT_FAIL);
     }
 }
 

@@ -1,5 +1,6 @@
 /* A promise excuses a case only by what happened to that case. */
 #include "cluster/judge/check/promise/promise.h"
+#include "node/base/directory.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -99,4 +100,84 @@ TEST(test_promise_excuses__a_later_fault_excuses_only_what_its_own_node_served)
     assert_int_equal(judged(promise_home_unmoved).verdict, VERDICT_FAIL);
     assert_int_equal(judged(promise_agents_none_out).verdict, VERDICT_FAIL);
     assert_int_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+}
+
+/* pub dies while phone 1 of sub1 talks to a SIP phone of `node`. Returns the leg of phone 1. */
+static struct history_leg *talk_to_sip_phone_of(struct proc_id node)
+{
+    const struct device_id sip = {GOOD_PHONES};
+    good_run_begin(NULL);
+    directory_make_sip(&good_topology, sip, "desk");
+    good_run_registers(1, GOOD_SUB1, 1, 1000 * GOOD_MS, 1);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", GOOD_FAULT);
+    good_run_event(EVENT_LINK_UP, GOOD_FLEET, GOOD_END)->peer = GOOD_SUB1;
+
+    struct history_leg *leg =
+        good_run_talk(5001, (uint64_t)GOOD_SUB1.v << 56 | 1, 5000 * GOOD_MS, GOOD_RETURN);
+    good.legs_n--;
+
+    struct event *e = good_run_event(EVENT_CALL_BEGIN, node, leg->begin_us);
+    e->device = sip;
+    e->call = leg->call;
+    return leg;
+}
+
+TEST(test_promise_excuses__a_call_is_preserved_only_if_the_node_of_its_sip_phone_failed)
+{
+    talk_to_sip_phone_of(GOOD_PUB)->preserved = true;
+    assert_int_not_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+
+    talk_to_sip_phone_of(GOOD_SUB2)->preserved = true;
+    assert_int_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", LATER);
+    assert_int_not_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+}
+
+TEST(test_promise_excuses__a_sip_phone_may_vanish_from_its_call)
+{
+    talk_to_sip_phone_of(GOOD_SUB2)->reason = REASON_UNREGISTERED;
+    assert_int_not_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+
+    good_run_find(EVENT_CALL_BEGIN, GOOD_SUB2, 0)->call.v++;
+    assert_int_equal(judged(promise_calls_go_on).verdict, VERDICT_FAIL);
+}
+
+enum director { OPERATOR, CLIENT, OWN_CLIENT, EARLIER_ORDER, DIRECTORS };
+
+static void direct(uint32_t agent, enum director who)
+{
+    if (who == CLIENT || who == OWN_CLIENT) {
+        good_topology.cti.drives[good_topology.cti.drives_n++] =
+            (struct topology_drive){.first = agent, .count = 1};
+        good_topology.cti.own_clients.desktops = who == OWN_CLIENT;
+        return;
+    }
+
+    const int64_t at = who == OPERATOR ? LATER : GOOD_FAULT - GOOD_MS;
+    good_run_event(EVENT_AGENT_INTENT, GOOD_FLEET, at)->device.v = agent - 5000;
+}
+
+TEST(test_promise_excuses__an_operator_or_a_real_client_may_keep_an_agent_logged_out)
+{
+    for (enum director who = OPERATOR; who < DIRECTORS; who++) {
+        good_run_make();
+        struct event *login = good_run_find(EVENT_AGENT_STATE, GOOD_PGB, GOOD_FAULT);
+        login->kind = EVENT_LINK_UP;
+        direct((uint32_t)login->value, who);
+
+        assert_int_equal(judged(promise_agents_back).verdict == VERDICT_FAIL, who > CLIENT);
+    }
+}
+
+TEST(test_promise_excuses__an_operator_or_a_real_client_may_change_the_state_of_an_agent)
+{
+    for (enum director who = OPERATOR; who < DIRECTORS; who++) {
+        good_run_begin(NULL);
+        good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", GOOD_FAULT);
+        good_run_agents(GOOD_PGA, AGENT_STATE_NOT_READY, 5002, 5002, LATER + GOOD_MS);
+        direct(5002, who);
+
+        assert_int_equal(judged(promise_agents_states).verdict == VERDICT_FAIL, who > CLIENT);
+    }
 }

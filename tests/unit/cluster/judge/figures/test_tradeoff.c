@@ -1,6 +1,7 @@
 #include "cluster/judge/figures/tradeoff.h"
 
 #include "cluster/judge/check/promise/promise.h"
+#include "node/base/directory.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -148,4 +149,14 @@ TEST_WITH(test_tradeoff__an_idle_device_that_stays_away_after_its_reset_is_caugh
     good_run_finish();
 
     assert_int_equal(judged("duplicates_reset"), VERDICT_FAIL);
+}
+
+TEST_WITH(test_tradeoff__a_sip_phone_may_take_its_time_after_a_reset, set_up, tear_down)
+{
+    directory_make_sip(&good_topology, (struct device_id){3}, "desk");
+    add(EVENT_RESET_SENT, GOOD_SUB2, 3, REASON_DUPLICATE, HEAL);
+    add(EVENT_REGISTER_ACKED, GOOD_SUB2, 3, REASON_NONE, 3 * HEAL);
+    good_run_finish();
+
+    assert_int_equal(judged("duplicates_reset"), VERDICT_PASS);
 }
