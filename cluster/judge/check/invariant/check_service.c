@@ -33,6 +33,7 @@ struct around {
     uint32_t own, other;   /* a bit for each state that it, or another leg, then entered */
     bool crossed;          /* another party pressed a key just before */
     bool released;         /* a party hung up just before, or soon after */
+    bool muted;            /* the media of the event's own leg ended soon after */
 };
 
 static bool is_release(const struct event *e)
@@ -68,6 +69,7 @@ static void note_after(struct around *a, const struct event *e, const struct eve
         *states |= 1u << event_call_state_leg(e);
     }
     a->released = a->released || is_release(e);
+    a->muted = a->muted || (e->kind == EVENT_MEDIA_END && device_id_eq(e->device, at->device));
 }
 
 static struct around look_around(const struct history *h, const struct event *at, int64_t until)
@@ -92,6 +94,22 @@ static struct around look_around(const struct history *h, const struct event *at
 
 /* -- Audio. -- */
 
+/* Whether the leg's device received media in its call. A phone that transfers a call to itself has
+ * its next leg before the stream ends, and the fleet counts the stream for that one. */
+static bool has_received(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct history_leg *own = &h->legs[row.at[i]];
+        const bool counts = own == leg || (leg->transferred && own->begin_us >= leg->end_us);
+        if (counts && call_id_eq(own->call, leg->call) && device_id_eq(own->device, leg->device) &&
+            own->received > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* CALL-1 judges the gaps of a stream, but a leg without any stream has no gap. */
 static enum verdict judge_audio(const struct users *s, const struct event *connected)
 {
@@ -112,7 +130,12 @@ static enum verdict judge_audio(const struct users *s, const struct event *conne
         calm_during(&s->calm, at, leg->end_us) == NULL) {
         return VERDICT_INCONCLUSIVE;
     }
-    return leg->received > 0 ? VERDICT_PASS : VERDICT_FAIL;
+    if (has_received(h, leg)) {
+        return VERDICT_PASS;
+    }
+
+    /* A script can hold or transfer a call before the first datagram is due. */
+    return a.muted ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
 }
 
 /* -- Keys. -- */

@@ -291,6 +291,26 @@ TEST(test_check_outcomes__a_key_is_judged_unless_the_other_party_has_two_calls)
     }
 }
 
+TEST(test_check_outcomes__a_leg_counts_no_audio_only_if_its_stream_was_stopped_or_handed_on)
+{
+    enum { HELD_AT_ONCE, TO_ITSELF, HELD_LATER, SILENT, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        struct history_leg *leg = good_run_talk(5001, CALL, 15 * S, 20 * S);
+        leg->received = 0;
+        at_phone(EVENT_MEDIA_BEGIN, 1, CALL, leg->answer_us - 1)->value = GOOD_GATEWAY;
+        at_phone(EVENT_CALL_STATE, 1, CALL, leg->answer_us)->value = LEG_CONNECTED;
+
+        if (c == TO_ITSELF) {
+            leg->transferred = true;
+            (void)good_run_talk(5001, CALL, 20 * S + 1, 25 * S);
+        } else if (c != SILENT) {
+            at_phone(EVENT_MEDIA_END, 1, CALL, leg->answer_us + (c == HELD_LATER ? 2 * S : 1));
+        }
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, c >= HELD_LATER);
+    }
+}
+
 TEST(test_check_outcomes__the_callers_of_a_sip_trunk_may_fill_the_queue)
 {
     enum { WAITING, GONE, DIED, CASES };
