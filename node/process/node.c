@@ -140,6 +140,10 @@ bool node_service_end(struct node *n, enum service service, bool graceful)
         return false;
     }
 
+    if (service == SERVICE_CALLMANAGER && graceful) {
+        sip_edge_stop(&n->sip, n->now);
+    }
+
     s->up = false;
     trace_service(n, graceful ? EVENT_SERVICE_STOP : EVENT_SERVICE_CRASH, service);
 

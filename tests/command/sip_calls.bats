@@ -145,3 +145,37 @@ event_of() {
     events_have '.kind == "call_preserved" and .device == "carrier"'
     run ! grep -a '^BYE ' "$BATS_TEST_TMPDIR/sipp-u1.log" "$PHONES/7105/log"
 }
+
+# Nobody answers 80002, since the phone of its agent is off.
+callers_wait() {
+    trunk_start 0 "$1" trunk-refused 80002 -m 3
+    eventually "$SIP_WAIT_S" has_rung "$1"
+}
+
+has_rung() { [ "$(grep -ac '^SIP/2.0 180' "$BATS_TEST_TMPDIR/sipp-$1.log")" -ge 3 ]; }
+
+@test "the queued callers of a trunk whose node dies are disconnected in the narration, the verdict and the report" {
+    callers_wait u1
+
+    run -0 "$REHOME" kill sub1
+    [[ "$output" == *" 3 legs in setup were dropped"*" 3 callers were disconnected"* ]]
+
+    run --separate-stderr "$REHOME" check --json
+    jq_true '.calls.callers_disconnected == 3 and .calls.dropped_in_setup == 3 and (.ending.lines.callers | startswith("3 disconnected"))' <<<"$output"
+    grep -q '<dt>disconnected<dd>3<' "$(jq -r .report <<<"$output")"
+}
+
+@test "a clean stop of the CallManager, or of its node, answers each queued caller with 503" {
+    callers_wait u1
+    "$REHOME" kill sub1 --service callmanager --how stop --quiet
+    wait "$trunk"
+
+    "$REHOME" heal --quiet
+    "$REHOME" wait healthy --quiet
+    callers_wait t1
+    "$REHOME" kill sub1 --how stop --quiet
+    wait "$trunk"
+
+    run --separate-stderr "$REHOME" check --json
+    jq_true '.verdict != "fail" and .calls.callers_disconnected == 6' <<<"$output"
+}

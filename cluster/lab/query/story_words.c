@@ -159,7 +159,10 @@ static bool call_state(struct story *s, const struct event *e)
 
 static bool call_end(struct story *s, const struct event *e)
 {
-    put(s, "%s is out of the call: %s", name_of(s, e->device).text, reason_meaning(e->reason));
+    /* The CallManager cannot tell which of the two is missing. */
+    const char *why = e->reason == REASON_NO_CONTROLLER ? "no PG or controller routed it in time"
+                                                        : reason_meaning(e->reason);
+    put(s, "%s is out of the call: %s", name_of(s, e->device).text, why);
     const int64_t talked_us = event_call_end_talked(e);
     if (talked_us > 0) {
         add(s, "; %.1f s after the answer", (double)talked_us / 1e6);

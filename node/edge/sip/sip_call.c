@@ -369,6 +369,8 @@ struct sip_refusal sip_call_refusal(enum reason reason)
         return SIP_REFUSAL(503, "this node no longer serves the phone");
     case REASON_DROPPED_IN_SETUP:
         return SIP_REFUSAL(480, "a node or a phone was lost during the setup");
+    case REASON_NO_CONTROLLER: /* the CallManager cannot tell which of the two is missing */
+        return SIP_REFUSAL(480, "no PG or controller routed the call in time");
     default:
         return SIP_REFUSAL(480, reason_meaning(reason));
     }

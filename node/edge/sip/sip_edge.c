@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/edge/sip/sip_guard.h"
 #include "node/edge/sip/sip_intake.h"
+#include "node/edge/sip/sip_invite.h"
 #include "node/edge/sip/sip_slot.h"
 #include "node/edge/sip/sip_stream.h"
 #include "proto/lan.h"
@@ -366,6 +367,20 @@ void sip_edge_start(struct sip_edge *e, struct instant now)
     if (e->config.hooks.start != NULL) {
         e->config.hooks.start(e->config.hooks.self);
     }
+}
+
+void sip_edge_stop(struct sip_edge *e, struct instant now)
+{
+    const struct sip_refusal refusal = SIP_REFUSAL(503, "the CallManager of this node stops");
+    e->now = now;
+    if (!e->running) {
+        return;
+    }
+
+    while (e->inviting_n > 0) {
+        sip_invite_settle(e, e->inviting[0], refusal);
+    }
+    sip_transaction_end_invites(e, refusal);
 }
 
 void sip_edge_deinit(struct sip_edge *e)

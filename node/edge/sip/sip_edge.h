@@ -86,6 +86,9 @@ struct sip_edge {
 void sip_edge_init(struct sip_edge *e, const struct sip_config *config);
 /* Open the SIP port. Does nothing in a site without SIP devices; the rest then does nothing. */
 void sip_edge_start(struct sip_edge *e, struct instant now);
+/* The service is about to stop cleanly. Callers who wait get 503, so that they can try the next
+ * node, and phones stop ringing. An answered call goes on without a server. */
+void sip_edge_stop(struct sip_edge *e, struct instant now);
 /* The service ended: close the port, and forget everything. */
 void sip_edge_reset(struct sip_edge *e);
 /* Release the memory of an edge that may still run, without any effect on the world. */

@@ -337,6 +337,18 @@ void sip_transaction_cancel(struct sip_edge *e, struct sip_transaction_id invite
     }
 }
 
+void sip_transaction_end_invites(struct sip_edge *e, struct sip_refusal refusal)
+{
+    for (uint32_t i = 1; i <= e->transactions->slots_n; i++) {
+        const struct sip_slot *t = &e->transactions->slots[i];
+        if (t->state == SIP_SLOT_OPEN && t->method == SIP_METHOD_INVITE) {
+            sip_transaction_refuse(e, t->id, refusal);
+        } else if (t->state == SIP_SLOT_PROCEEDING) {
+            sip_transaction_cancel(e, t->id);
+        }
+    }
+}
+
 void sip_transaction_ack(struct sip_edge *e, struct sip_transaction_id invite,
                          const struct sip_request *ack)
 {

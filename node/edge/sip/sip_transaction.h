@@ -78,6 +78,8 @@ void sip_transaction_own(struct sip_edge *e, struct sip_transaction_id id, struc
 /* Handle a response, or a request that belongs to a transaction: a retransmission, an ACK or a
  * CANCEL. Returns false if the message matches none. */
 bool sip_transaction_match(struct sip_edge *e, const struct sip_input *in);
+/* Refuse each INVITE that has no final response yet, and cancel each of ours. */
+void sip_transaction_end_invites(struct sip_edge *e, struct sip_refusal refusal);
 struct instant sip_transaction_deadline(const struct sip_edge *e);
 void sip_transaction_tick(struct sip_edge *e);
 

@@ -131,6 +131,52 @@ TEST(test_sip_call_failover__a_call_in_setup_is_dropped)
     site_close();
 }
 
+static void stop_node(uint16_t node)
+{
+    sip_edge_stop(&site->edges[node], site->edges[node].now);
+    site_crash(node);
+}
+
+TEST(test_sip_call_failover__a_clean_stop_refuses_the_caller_and_cancels_the_ringing_phone)
+{
+    for (int tcp = 0; tcp <= 1; tcp++) {
+        site_open();
+        struct ua *a = ua_phone(1, 2, tcp);
+        struct ua *b = ua_phone(2, 2, tcp);
+        ua_dial(a, "1002", "", ua_sdp(a, 4000, "sendrecv"));
+        ua_expect(a, "100");
+        ua_expect(a, "180");
+        ua_expect(b, "INVITE");
+        ua_respond(b, 180, "");
+
+        stop_node(2);
+        ua_expect(a, "503");
+        ua_expect(b, "CANCEL");
+        site_close();
+    }
+}
+
+TEST(test_sip_call_failover__a_clean_stop_sends_nothing_in_an_answered_call)
+{
+    site_open();
+    struct ua *a = ua_phone(1, 2, false);
+    struct ua *b = ua_phone(2, 3, false);
+    ua_talk(a, b);
+
+    stop_node(2);
+    ua_expect_nothing(a);
+    ua_expect_nothing(b);
+    assert_true(site_leg(3, 2)->preserved);
+    site_close();
+}
+
+TEST(test_sip_call_failover__a_call_that_nobody_routes_blames_neither_pg_nor_controller_alone)
+{
+    const struct sip_refusal refusal = sip_call_refusal(REASON_NO_CONTROLLER);
+    assert_int_equal(refusal.status, 480);
+    assert_string_equal(refusal.why, "no PG or controller routed the call in time");
+}
+
 TEST(test_sip_call_failover__a_phone_that_moves_in_a_call_causes_no_bye)
 {
     site_open();
