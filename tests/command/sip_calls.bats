@@ -154,8 +154,9 @@ callers_wait() {
 
 has_rung() { [ "$(grep -ac '^SIP/2.0 180' "$BATS_TEST_TMPDIR/sipp-$1.log")" -ge 3 ]; }
 
-@test "the queued callers of a trunk whose node dies are disconnected in the narration, the verdict and the report" {
+@test "the queued callers of a trunk are in the status, and after the death of their node in the narration, the verdict and the report" {
     callers_wait u1
+    "$REHOME" status | grep '^calls  3 up'
 
     run -0 "$REHOME" kill sub1
     [[ "$output" == *" 3 legs in setup were dropped"*" 3 callers were disconnected"* ]]

@@ -305,7 +305,7 @@ static enum err count_homes(struct operator_client *o, const struct cluster *c,
     }
     cluster_status_count_homes(s, t, devices.rows, devices.n, devices.index, NULL, ret);
 
-    if (cluster_status_away(ret) > 0 || ret->sip_registered > 0) {
+    if (cluster_status_away(ret) > 0 || ret->sip_registered > 0 || ret->sip_trunks > 0) {
         bool busy[DEVICES_MAX + 1] = {false}; /* a fleet reports a call leg on the device */
         uint32_t n = 0;
         struct msg_op_call *calls = status_poll_all_calls(o, s, &n);

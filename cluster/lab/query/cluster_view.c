@@ -188,7 +188,8 @@ void cluster_view_faults(const struct view *s, struct faults *ret)
     *ret = (struct faults){0};
     for (uint32_t i = 0; i < h->outages_all_n; i++) {
         const struct history_outage *o = &h->outages[i];
-        if (o->injected && o->from <= s->cluster_status.at_us &&
+        const bool is_stall = o->outside && o->fault == FAULT_HANG;
+        if (o->injected && !is_stall && o->from <= s->cluster_status.at_us &&
             s->cluster_status.at_us < o->until) {
             struct fault f = {.kind = o->fault,
                               .service = o->service,
