@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# On a terminal, `down` waits for a recovery that is under way.
+# Where a run ends. On a terminal, `down` waits for a recovery that is under way.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -58,4 +58,23 @@ slow_to_return() {
     grep -q 'waiting up to [0-9]* s for the recovery' screen
     grep -q 'verdict: ' screen
     "$REHOME" status --run latest --json | jq_true '.devices.by_node.sub2 > 20'
+}
+
+@test "a scenario ends when its phones stop, although some logs are read later than others" {
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: small' 'faults: [{at: 0s, for: 200ms, fault: crash, target: pub}]' \
+        'then: [{step: healthy, within: 20s, text: it is back}]' 'finally: [{step: look_on, within: 1s, text: calls go on}]' >mine.yaml
+    run "$REHOME" scenario run ./mine.yaml --backend local --quiet --report run
+    before=$(jq -c '[.verdict, .span, .checks]' run/verdict.json)
+
+    # As if sub1's log had been read a minute after the others: it has a commit that they lack, and a late event.
+    for later in 5 60; do
+        sqlite3 run/run.db "CREATE TEMP TABLE late AS SELECT * FROM event WHERE process = 'sub1' AND kind = 'owner_changed' ORDER BY seq DESC LIMIT 1;
+            UPDATE late SET id = NULL, value = value + 1000, seq = (SELECT max(seq) + 1 FROM event WHERE process = 'sub1'),
+                at_us = (SELECT max(at_us) + $later * 1000000 FROM event), wall_us = (SELECT max(wall_us) + $later * 1000000 FROM event);
+            INSERT INTO event SELECT * FROM late"
+    done
+
+    run --separate-stderr "$REHOME" check run --json
+    [ "$(jq -c '[.verdict, .span, .checks]' <<<"$output")" = "$before" ]
+    jq_true '.checks[] | select(.id == "REG-1").verdict == "pass"' <<<"$output"
 }

@@ -365,12 +365,14 @@ int scenario_run_stop_fleets(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-/* End the period that is judged. */
+/* End the period that is judged. The servers run on while their logs are read one by one, so only
+ * the time up to this moment is in all of them. */
 static int end(struct run *r)
 {
     if (!r->options->here) {
-        r->until_us = INT64_MAX;
-        return scenario_run_stop_fleets(&r->cluster);
+        TRY(scenario_run_stop_fleets(&r->cluster));
+        r->until_us = judge_until(&r->cluster);
+        return OUTCOME_DONE;
     }
 
     /* Fail if the cluster was taken down and up meanwhile: the events are of another run. */
