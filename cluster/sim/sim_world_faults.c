@@ -371,8 +371,21 @@ static void set(struct sim_world *w, const struct sim_fault *f, bool on)
     UNREACHABLE("every kind of fault is listed");
 }
 
+/* Within one instant, the operator's events are sorted before those of the processes. A fault in
+ * the instant of a restart would so seem to have hit the life before, and to end with the start. */
+static void pass_restart(struct sim_world *w, struct proc_id target)
+{
+    const int64_t now_us = sim_world_now(w);
+    if (w->healed_us[target.v] == now_us && now_us > 0) {
+        sim_world_run(w, now_us + 1);
+    }
+}
+
 bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
 {
+    if (!fault_leaves_running(f->kind)) {
+        pass_restart(w, f->target);
+    }
     if (!is_applicable(w, f)) {
         return false;
     }
@@ -384,6 +397,7 @@ bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
 
 void sim_world_heal(struct sim_world *w, const struct sim_fault *f)
 {
+    w->healed_us[f->target.v] = sim_world_now(w);
     trace_around(w, EVENT_HEAL, f);
     set(w, f, false);
 }

@@ -36,6 +36,7 @@ struct sim_world {
     struct active active[PAIRS_MAX];
     uint32_t pairs_n;
     struct starved starved[PROCS_MAX + 1];
+    int64_t healed_us[PROCS_MAX + 1]; /* when a fault of the process was last healed */
 };
 
 /* Stamp an event of the operator, and record it. */
