@@ -51,6 +51,8 @@ static const struct {
      "a row for each PG switch that the leg outlived, and a last, unlinked one"},
     {"class of the ledger", "unseen",
      "the leg began and ended inside a PG switch, or every process that knew of it died"},
+    {"class of the ledger", "waiting",
+     "a row is still in a PG side's outbox, because a fault keeps it from the controller"},
     {"class of the ledger", "lost", "a required row is missing; must be zero"},
     {"class of the ledger", "duplicate", "a row is duplicated; must be zero"},
     {"class of the ledger", "unexplained", "a row that no leg accounts for; must be zero"},

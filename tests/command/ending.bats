@@ -10,6 +10,7 @@ setup() {
     rehome_find
     cd "$BATS_TEST_TMPDIR" || return
     crash='at: 1s, for: 20s, fault: crash, target: sub1'
+    desktops=$BATS_TEST_DIRNAME/../data/topologies/desktops.yaml
 }
 
 # listing FAULT...: write mine.yaml with these faults.
@@ -18,9 +19,9 @@ listing() {
     printf '  - {%s}\n' "$@" >>mine.yaml
 }
 
-# acting STEP...: write mine.yaml with these actions.
+# acting STEP...: write mine.yaml with these actions, on the topology $site or else `small`.
 acting() {
-    printf '%s\n' 'name: mine' 'title: Mine' 'topology: small' 'actions:' >mine.yaml
+    printf '%s\n' 'name: mine' 'title: Mine' "topology: ${site:-small}" 'actions:' >mine.yaml
     printf '  - {%s}\n' "$@" >>mine.yaml
 }
 
@@ -170,13 +171,65 @@ END
         run "-$code" --separate-stderr play
         [[ "${lines[1]}" == *": The run was ended during a total outage: $what "* && "${lines[3]}" == *"A fault was never undone."* ]]
         [[ "$output" != *bug* && "$output" != *"by design"* && "$output" != *"or wrong"* ]]
-        jq_true '.ending | (.reasons | length) == 1 and .also == ""' <"my run/verdict.json"
+        only_live_1
     done <<'END'
 1 sub1 pub 30s no server
 3 sub1 pub 9s no server
 1 pga pgb 20s no caller
 1 icma pub 25s no caller
+3 icma pub 9s no caller
 END
+}
+
+only_live_1() {
+    jq_true '[.ending.reasons[].check] == ["LIVE-1"] and .ending.also == ""' <"my run/verdict.json"
+    jq_true 'all(.checks[]; .id == "LIVE-1" or .verdict != "fail")' <"my run/verdict.json"
+}
+
+@test "a cut that is left in place ends like a dead server, also for a range of seeds" {
+    acting 'step: cut, sides: "icma / rest", at: 15s' 'step: end, at: 20s'
+    run -3 play
+    only_live_1
+
+    acting 'step: cut, sides: "icma / rest", at: 15s' 'step: end, at: 40s'
+    run -1 play
+    only_live_1
+    [[ "$output" == *"total outage: no caller could reach an agent."* && "$output" != *bug* ]]
+    [[ "$output" == *" waiting; none lost or doubled"* && "$output" != *"never written"* ]]
+    jq_true '.ledger | .waiting > 10 and .lost + .unseen == 0' <"my run/verdict.json"
+    run -1 "$REHOME" sim --scenario mine.yaml --seeds 1
+    [[ "$output" == *"LIVE-1: no caller could reach an agent"* ]]
+
+    acting 'step: break, target: sub2, at: 5s' 'step: cut, sides: "pga / rest", at: 6s' 'step: end, at: 30s'
+    run -1 play
+    only_live_1
+}
+
+@test "the loss of all desktop servers, or of one of two PG pairs, is an outage too" {
+    site=$desktops acting 'step: break, target: fina, at: 5s' 'step: break, target: finb, at: 6s' 'step: end, at: 30s'
+    run -1 play
+    only_live_1
+    [[ "$output" == *"The run was ended during a total outage: no "* ]]
+
+    site=cvp acting 'step: cut, sides: "pg2a,pg2b / fleet", at: 5s' 'step: end, at: 30s'
+    run -1 play
+    only_live_1
+    [[ "$output" == *"The run was ended during an outage: "*" had no service."* ]]
+}
+
+@test "a fault that is left in place, and that the site survives, passes" {
+    for fault in 'break, target: sub1' 'break, target: fina' 'break, target: icma' 'cut, sides: "pga / rest"'; do
+        site=$desktops acting "step: $fault, at: 5s" 'step: end, at: 30s'
+        run -0 play
+    done
+}
+
+@test "a fault in the instant of a restart hits the new life" {
+    for pair in 'power|crash' 'service_crash, service: callmanager|service_crash, service: callmanager'; do
+        listing "at: 2s, for: 60ms, fault: ${pair%|*}, target: pub" "at: 2.06s, for: 3s, fault: ${pair#*|}, target: pub"
+        run -0 play
+        "$REHOME" events --run "my run" --kind fault --json | jq_true '[.events[].at_us] | .[1] - .[0] == 60001'
+    done
 }
 
 @test "a record that was lost before a total outage is still a reason of its own" {
@@ -186,7 +239,7 @@ END
 
     sqlite3 "my run/run.db" "DELETE FROM tcd WHERE RecoveryKey = (SELECT min(RecoveryKey) FROM tcd)"
     run -1 "$REHOME" check "my run"
-    [[ "${lines[1]}" == "TCD-1: "*" call records are lost"* ]]
+    [[ "${lines[1]}" == "TCD-1: 1 call record is lost"* ]]
 }
 
 @test "an outage that lasts by design passes, and the ending names its reason" {

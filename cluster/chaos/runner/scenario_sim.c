@@ -224,6 +224,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
         return OUTCOME_INTERRUPTED;
     }
     if (sim_world_inject(s->world, &fault)) {
+        *ret_t0_us = sim_world_now(s->world);
         return OUTCOME_DONE;
     }
     return outcome_error(OUTCOME_NO, NULL, "%s cannot be broken like that now", f->whom);
@@ -428,6 +429,7 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
 
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);
+    judged_unhealed_outage(&h, ret->results, ret->results_n);
     count(s->world, &h, ret);
     if (s->options->scenario->partition != NULL) {
         ret->tradeoffs[h.topology->policies.partition] =

@@ -40,9 +40,9 @@ rehome_library(recording
         summary.c
         run_outline.c
         time_jumps.c
-        total_outage.c
         trimmed.c
         trimmed_findings.c
+        unhealed_outage.c
         replay/replay.c
         replay/replay_legs.c
         replay/replay_registry.c

@@ -7,7 +7,6 @@
 #include "cluster/judge/recording/exercised_json.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/summary.h"
-#include "cluster/judge/recording/total_outage.h"
 
 #include <string.h>
 
@@ -48,7 +47,8 @@ static enum rank rank_of(const struct judged *j, const struct check_result *r)
 
 static bool is_told_by_another(const struct judged *j, const struct check_result *r)
 {
-    return total_outage_explains(j, r) && r != total_outage_teller(j);
+    return unhealed_outage_explains(&j->outage, r) &&
+           r != unhealed_outage_teller(&j->outage, j->results, j->results_n);
 }
 
 /* Takes the reference. An advice is given only once. */

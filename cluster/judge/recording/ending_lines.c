@@ -98,7 +98,7 @@ static json_t *records(const struct judged *j)
     if (r.wrong == 0 && r.failed != NULL) {
         return json_sprintf("some lost, doubled or wrong (%s)", r.failed);
     }
-    if (r.wrong == 0 && (!r.sound || j->ledger.calls == 0)) {
+    if (r.wrong == 0 && (!r.sound || j->ledger.calls + j->ledger.waiting == 0)) {
         return json_string("not judged in this run");
     }
 
@@ -106,13 +106,11 @@ static json_t *records(const struct judged *j)
     add_count(line, n[LEDGER_TRUNCATED], "cut short");
     add_count(line, n[LEDGER_SPLIT], "split");
     add_count(line, n[LEDGER_UNSEEN], "never written");
+    add_count(line, j->ledger.waiting, "waiting");
 
     if (r.wrong > 0) {
         add_count(line, r.wrong, "lost, doubled or wrong");
         return line;
-    }
-    if (r.held_up) {
-        json_text_add(line, "%ssome not yet at a logger", separator(line));
     }
     json_text_add(line, "%snone lost or doubled", separator(line));
     return line;

@@ -7,7 +7,6 @@
 #include "cluster/judge/recording/page_time.h"
 #include "cluster/judge/recording/recording.h"
 #include "cluster/judge/recording/time_jumps.h"
-#include "cluster/judge/recording/total_outage.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
@@ -333,7 +332,7 @@ static void tell_violation(struct telling *t)
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) &&
-               total_outage_unhealed_since(&t->j->figures.effects) != SITE_NEVER) {
+               site_faults_any_harms(&t->j->figures.effects.state)) {
         t->advice = UNDO_FAULTS;
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
@@ -393,10 +392,10 @@ static void tell_step(struct telling *t)
     json_text_add(t->text, ": %s.", t->r->observed);
 }
 
-static void tell_total_outage(struct telling *t)
+static void tell_unhealed_outage(struct telling *t)
 {
-    json_text_add(t->text, "The run was ended during a total outage: %s.",
-                  total_outage_clause(t->j));
+    json_text_add(t->text, "The run was ended during %s outage: %s.",
+                  t->j->outage.total ? "a total" : "an", t->j->outage.clause);
     json_text_add(t->command, "rehome status");
     t->advice = UNDO_FAULTS;
 }
@@ -454,8 +453,8 @@ json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
 
     if (is(&t, CHECK_STEP)) {
         tell_step(&t);
-    } else if (total_outage_explains(j, r)) {
-        tell_total_outage(&t);
+    } else if (unhealed_outage_explains(&j->outage, r)) {
+        tell_unhealed_outage(&t);
     } else if (r->verdict == VERDICT_FAIL) {
         tell_failure(&t);
     } else {

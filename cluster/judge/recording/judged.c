@@ -68,6 +68,7 @@ static enum err take_pieces(struct judged *j, struct pieces *p)
     struct leg_reader reader = {s, &j->figures};
     TRY(run_tables_legs(s->db, s->blank.topology, &s->lives, NULL, take_leg, &reader));
     run_figures_finish(&j->figures);
+    j->outage = unhealed_outage_find(&p->piece.history, &j->figures);
     j->ledger = p->sum;
     j->pieces_n = p->n;
     return ERR_OK;
@@ -93,6 +94,7 @@ static enum err judge(struct judged *j, struct runfile *runfile, const struct to
         memcpy(j->results, p->results, sizeof j->results);
         j->results_n =
             check_conclude(&p->piece.history, promises, n, j->results, p->results_n, &j->verdict);
+        unhealed_outage_judge(&j->outage, topology, j->results, j->results_n);
         pieces_hand_over(p, &j->run);
     } else {
         judged_free(j);
@@ -324,6 +326,8 @@ static json_t *ledger_json(const struct load *run, const struct ledger *l,
                             json_integer((json_int_t)l->by_class[c]));
     }
 
+    json_object_set_new(o, "waiting", json_integer((json_int_t)l->waiting));
+
     json_t *wrong = json_array();
     for (size_t i = 0; i < list->n && i < WRONG_MAX; i++) {
         json_array_append_new(wrong, wrong_json(run, &list->at[i]));
@@ -533,6 +537,34 @@ void judged_figures(const struct history *h, const json_t *steps, json_t *object
 
     run_figures_free(&j->figures);
     free(j);
+}
+
+static bool has_unhealed_fault(const struct history *h)
+{
+    for (HISTORY_OUTAGES(i, h, HISTORY_FOREVER, HISTORY_FOREVER)) {
+        if (h->outages[i].injected) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n)
+{
+    if (!has_unhealed_fault(h)) {
+        return; /* most seeds heal their faults, and so need no figures */
+    }
+
+    struct run_figures *f = memory_new(1, sizeof *f);
+    run_figures_init(f, h);
+    run_figures_take(f, h);
+    run_figures_finish(f);
+
+    const struct unhealed_outage outage = unhealed_outage_find(h, f);
+    unhealed_outage_judge(&outage, h->topology, results, n);
+
+    run_figures_free(f);
+    free(f);
 }
 
 json_t *judged_json(const struct judged *j, const char *run, const char *report)

@@ -8,6 +8,7 @@
 #include "cluster/judge/recording/piece_plan.h"
 #include "cluster/judge/recording/run_figures.h"
 #include "cluster/judge/recording/run_programs.h"
+#include "cluster/judge/recording/unhealed_outage.h"
 
 #include <jansson.h>
 
@@ -23,6 +24,7 @@ struct judged {
     size_t left_out; /* how many faults of that list were skipped */
     struct timings timings;
     struct run_figures figures;
+    struct unhealed_outage outage;
     struct ledger ledger; /* only its counts */
     struct ledger_list wrong, explained;
     json_t *programs; /* as run_programs.h has them; NULL: none */
@@ -53,6 +55,8 @@ json_t *judged_tradeoff(const struct tradeoff *tradeoff);
 /* Add a verdict's `timings`, `replication`, `exercised`, `unplayed` and `put_off` to the object,
  * for a run that is whole in memory and has no file. */
 void judged_figures(const struct history *h, const json_t *steps, json_t *object);
+/* For such a run, amend the results of its checks as unhealed_outage_judge does. */
+void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n);
 /* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
  * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);

@@ -3,11 +3,9 @@
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/figures/fault_words.h"
-#include "cluster/judge/figures/site_faults.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/page_time.h"
 #include "cluster/judge/recording/time_jumps.h"
-#include "cluster/judge/recording/total_outage.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
@@ -366,7 +364,7 @@ static void add_stalls(struct summary *s, const struct stalls_sum *stalls)
 /* -- The whole. -- */
 
 /* The records that are absent for a good reason, and then the rest. */
-static void add_sound_records(struct summary *s, const struct ledger *l, bool held_up)
+static void add_sound_records(struct summary *s, const struct ledger *l)
 {
     const uint64_t unseen = l->by_class[LEDGER_UNSEEN];
 
@@ -374,12 +372,13 @@ static void add_sound_records(struct summary *s, const struct ledger *l, bool he
         add(s, "%llu %s that no surviving PG side saw %s no record; ", (unsigned long long)unseen,
             plural_of(unseen, "leg", "legs"), plural_of(unseen, "has", "have"));
     }
-    if (held_up) {
-        add(s, "%s records had not reached a logger at the end; ", unseen > 0 ? "some" : "Some");
+    if (l->waiting > 0) {
+        add(s, "%llu %s waiting in an outbox at the end; ", (unsigned long long)l->waiting,
+            plural_of(l->waiting, "record was", "records were"));
     }
-    if (l->calls > 0 || held_up) {
+    if (l->calls + l->waiting > 0) {
         add(s, "%s call record is missing or duplicated.",
-            unseen > 0 || held_up ? "no other" : "No");
+            unseen + l->waiting > 0 ? "no other" : "No");
     }
 }
 
@@ -389,16 +388,10 @@ struct summary_records summary_records_of(const struct judged *j)
     const struct ledger *l = &j->ledger;
     const uint64_t *n = l->by_class;
 
-    /* The ledger counts a record as lost, although it may only wait for a dead controller. */
-    if (flaw != NULL && total_outage_explains(j, flaw)) {
-        return (struct summary_records){.sound = true, .held_up = true};
-    }
-
     return (struct summary_records){
         .wrong = l->conclusive ? n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] : 0,
         .failed = flaw != NULL && flaw->verdict == VERDICT_FAIL ? flaw->id : NULL,
         .sound = flaw == NULL && l->conclusive,
-        .held_up = l->awaited > 0 && site_faults_any_harms(&j->figures.effects.state),
     };
 }
 
@@ -424,7 +417,7 @@ static void add_records(struct summary *s, const struct judged *j)
     } else if (r.failed != NULL) {
         add(s, "Some call records are missing, duplicated or wrong (%s).", r.failed);
     } else if (r.sound) {
-        add_sound_records(s, &j->ledger, r.held_up);
+        add_sound_records(s, &j->ledger);
     }
 }
 
@@ -494,7 +487,7 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         }
         add_homing(&s);
     }
-    if (total_outage_teller(j) == NULL) {
+    if (unhealed_outage_teller(&j->outage, j->results, j->results_n) == NULL) {
         add_by_design(&s, j);
     }
 

@@ -18,7 +18,6 @@ struct summary_records {
     uint64_t wrong;     /* lost, duplicated or unexplained */
     const char *failed; /* the id of a check of the records that failed, or NULL */
     bool sound;
-    bool held_up; /* at the end, a fault kept some from the loggers */
 };
 
 struct summary_records summary_records_of(const struct judged *judged);

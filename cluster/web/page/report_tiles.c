@@ -113,6 +113,7 @@ static void ledger_rows(FILE *f, const struct ledger *l)
     count_row(f, "cut short", l->by_class[LEDGER_TRUNCATED]);
     count_row(f, "split", l->by_class[LEDGER_SPLIT]);
     count_row(f, "unseen, no record", l->by_class[LEDGER_UNSEEN]);
+    count_row(f, "waiting in an outbox", l->waiting);
 }
 
 static void records(FILE *f, const struct judged *j)
@@ -127,12 +128,9 @@ static void records(FILE *f, const struct judged *j)
         ledger_rows(f, &j->ledger);
     } else if (r.failed != NULL) {
         begin_tile(f, "Call records", "some", what, true);
-    } else if (r.sound && j->ledger.calls > 0) {
+    } else if (r.sound && j->ledger.calls + j->ledger.waiting > 0) {
         begin_tile(f, "Call records", "0", what, false);
         ledger_rows(f, &j->ledger);
-        if (r.held_up) {
-            fputs("<dt>not yet at a logger<dd>some", f);
-        }
     } else {
         begin_tile(f, "Call records", "not judged", "in this run", false);
     }

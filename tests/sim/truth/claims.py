@@ -25,7 +25,7 @@ SENTENCES = {
     "homing": rf"Phones that returned to their own server logged (\d+) agents? out(?: for (?:up to )?{TIME})?{STILL}",
     "unexplained": r"No fault explains that (.*)",
     "stalls": rf"Not counted: the machine stalled (?:(\d+) times, for up to|for) {TIME}(?:, so that .*)?",
-    "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; )?(?:[Ss]ome records had not reached a logger at the end; )?"
+    "records": r"(?:(\d+) legs? that no surviving PG side saw ha(?:s|ve) no record; )?(?:(\d+) records? (?:was|were) waiting in an outbox at the end; )?"
                r"(?:no other|No) call record is missing or duplicated",
     "only fault": r"((?:The .* of |The (?:\w+ )?network between )?\w[\w,]* (?:was|were|lost|got|and) .*)",
 }
@@ -213,6 +213,7 @@ def check_calls(run, said, verdict):
     if "records" in said:
         ledger = verdict["ledger"]
         yield from within("the legs without a record", int(said["records"][0] or 0), ledger["unseen"], ledger["unseen"])
+        yield from within("the waiting records", int(said["records"][1] or 0), ledger["waiting"], ledger["waiting"])
         yield from within("the wrong records", 0, ledger["lost"] + ledger["duplicate"], 0)
 
 

@@ -61,10 +61,10 @@ def records_tile(verdict: Json) -> Json:
     wrong = ledger["lost"] + ledger["duplicate"] + ledger["unexplained"]
     if "Some call records are" in summary:
         return {"lost, doubled or wrong": "some"}
-    if "call record" not in summary or ledger["calls"] + wrong == 0:
+    if "call record" not in summary or ledger["calls"] + ledger["waiting"] + wrong == 0:
         return {"in this run": "not judged"}
     return {"lost, doubled or wrong": str(wrong), "whole": ledger["ok"], "cut short": ledger["truncated"], "split": ledger["split"],
-            "unseen, no record": ledger["unseen"], "not yet at a logger": "some" if "not reached a logger" in summary else None}
+            "unseen, no record": ledger["unseen"], "waiting in an outbox": ledger["waiting"]}
 
 
 def check_tiles(verdict: Json, page: str) -> Iterator[str]:
@@ -101,7 +101,7 @@ LINE_PARTS = {
     rf"(\d+) dialled numbers? out(?: for (?:up to )?{TIME})?": ("dialled numbers out", "for up to"),
     r"(\d+) kept (?:its|their) call": ("kept their call",),
     r"(\d+) never written": ("unseen, no record",),
-    r"(some) not yet at a logger": ("not yet at a logger",),
+    r"(\d+) waiting": ("waiting in an outbox",),
     r"(\d+|some) lost, doubled or wrong(?: \(TCD-\d\))?": ("lost, doubled or wrong",),
     r"no outage because of a fault|no fault paused all routing|none routed after the first fault|none lost or doubled|not judged in this run": (),
 } | {rf"(\d+) {row}": (row,) for row in ("still out", "logged out", "disconnected", "cut short", "split")}

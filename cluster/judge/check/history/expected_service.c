@@ -386,6 +386,12 @@ enum expected_service_obstacle expected_service_of_device(const struct expected_
     return obstacle_to(p, &(struct need){.fleet = device->fleet, .homes = homes});
 }
 
+enum expected_service_obstacle expected_service_of_pair(const struct expected_service *p,
+                                                        uint32_t pair)
+{
+    return obstacle_to(p, &(struct need){.sides = design_pair(p->h->topology, pair)});
+}
+
 /* Whether a cut parts two of the nodes although both take calls. Nothing then leaves either. */
 static bool serve_apart(const struct expected_service *p, uint64_t nodes)
 {

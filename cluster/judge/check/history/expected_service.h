@@ -52,6 +52,9 @@ enum expected_service_obstacle expected_service_of_caller(const struct expected_
                                                           const struct topology_dialled *number);
 enum expected_service_obstacle expected_service_of_desktop(const struct expected_service *p,
                                                            struct proc_id fleet, uint32_t pair);
+/* What keeps a PG pair from routing any call, wherever it comes from. */
+enum expected_service_obstacle expected_service_of_pair(const struct expected_service *p,
+                                                        uint32_t pair);
 /* What keeps callers from an agent. A call may need any node that serves. */
 enum expected_service_obstacle expected_service_of_agent(const struct expected_service *p,
                                                          const struct topology_agent *agent);

@@ -353,6 +353,15 @@ static struct proc_id first_in_reach(const struct expected_service *p,
     return (struct proc_id){0};
 }
 
+/* Whether `home` takes no registration, and the faults leave no other node that could. LIVE-1
+ * judges that outage. */
+static bool is_refused_by_design(const struct expected_service *p, const struct device_info *info,
+                                 struct proc_id home)
+{
+    return !expected_service_takes_calls(p->h, home, p->at) &&
+           expected_service_of_device(p, info) != EXPECTED_SERVICE_CLEAR;
+}
+
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
 static void count_at_home(const struct history *h, struct tally *t)
@@ -403,6 +412,10 @@ static void count_at_home(const struct history *h, struct tally *t)
         const struct proc_id server = history_server(h, id, h->end_us);
         bool there = proc_id_eq(server, target) || is_kept_away(&end, target, server);
         t->kept_away = t->kept_away || (there && !proc_id_eq(server, target));
+        if (!there && is_refused_by_design(&end, &info, target)) {
+            cases_excuse(&t->cases, 1, "a fault left the device no node that could serve it");
+            continue;
+        }
 
         if (from > h->end_us - settle || calm > h->end_us - settle) {
             early += there;

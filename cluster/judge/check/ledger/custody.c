@@ -1,5 +1,6 @@
 #include "cluster/judge/check/ledger/custody.h"
 
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/ledger/ledger.h"
 
@@ -96,6 +97,36 @@ static int64_t due_until(const struct history *h, struct proc_id side)
     return max(emptied_us, until_us - TOLERANCE_RECORD_DELIVERY_US);
 }
 
+/* The last moment before `at` at which an outage began or ended; begin_us if there is none. */
+static int64_t last_change_us(const struct history *h, int64_t at)
+{
+    int64_t last = h->begin_us;
+    for (const struct history_outage *o = h->outages; o < h->outages + h->outages_n; o++) {
+        if (o->from < at) {
+            last = max(last, o->until < at ? o->until : o->from);
+        }
+    }
+    return last;
+}
+
+/* From when on the side's records may wait in its outbox, because faults have left it no way to a
+ * serving controller side since. Unlike due_until, this ignores the faults beside that way. */
+static int64_t blocked_since(const struct history *h, struct proc_id side)
+{
+    const int64_t needed_us = h->topology->timers.live_bound.us + TOLERANCE_RECORD_DELIVERY_US;
+    int64_t open_until = h->end_us;
+
+    for (int64_t at = h->end_us; at > h->begin_us && open_until - at < needed_us;) {
+        struct expected_service p;
+        at = last_change_us(h, at);
+        expected_service_init(&p, h, at);
+        if ((p.links[side.v] & p.routers) == 0) {
+            open_until = at;
+        }
+    }
+    return open_until == h->end_us ? HISTORY_FOREVER : open_until - TOLERANCE_RECORD_DELIVERY_US;
+}
+
 /* The rows from before the cut of a trimmed run are not read. A side that was away may write such a
  * record again much later, and the logger then reports that it has the record. */
 static bool was_stored_before_cut(const struct history *h, const struct event *written)
@@ -123,14 +154,19 @@ static struct record *sorted_rows(const struct history *h, size_t n)
     return rows;
 }
 
-/* Append the side's records that should have a row and have none. */
-static size_t add_missing(const struct history *h, struct proc_id side, const struct record *rows,
-                          size_t rows_n, struct record *missing, size_t *awaited)
+/* The records that were written, and have no row. */
+struct missing {
+    struct record *lost, *waiting;
+    size_t lost_n, waiting_n, awaited;
+};
+
+static void add_missing(const struct history *h, struct proc_id side, const struct record *rows,
+                        size_t rows_n, struct missing *missing)
 {
     const uint32_t pair = topology_proc_of(h->topology, side)->pair;
     const struct key_index_row events = history_events(h, EVENT_TCD_WRITTEN, side);
     const int64_t due_us = due_until(history_ending(h), side);
-    size_t n = 0;
+    int64_t blocked_us = INT64_MIN; /* found only if a record is awaited */
 
     for (uint32_t i = 0; i < events.n; i++) {
         const struct event *e = &h->events[events.at[i]];
@@ -145,13 +181,34 @@ static size_t add_missing(const struct history *h, struct proc_id side, const st
             continue;
         }
 
-        if (e->at.us > due_us) {
-            (*awaited)++;
-        } else {
-            missing[n++] = record;
+        if (e->at.us <= due_us) {
+            missing->lost[missing->lost_n++] = record;
+            continue;
+        }
+
+        if (blocked_us == INT64_MIN) {
+            blocked_us = blocked_since(history_ending(h), side);
+        }
+        missing->awaited++;
+        if (e->at.us >= blocked_us) {
+            missing->waiting[missing->waiting_n++] = record;
         }
     }
-    return n;
+}
+
+/* One event for each of the records, which both sides of a pair may have written. */
+static const struct event **first_events(struct record *records, size_t n, size_t *ret_n)
+{
+    const struct event **events = memory_new(n + 1, sizeof events[0]);
+    qsort(records, n, sizeof records[0], by_key_and_time);
+
+    *ret_n = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (i == 0 || by_key(&records[i - 1], &records[i]) != 0) {
+            events[(*ret_n)++] = records[i].event;
+        }
+    }
+    return events;
 }
 
 static bool is_as_written(const struct history *h, const struct history_row *row,
@@ -228,38 +285,34 @@ void custody_find(const struct history *h, struct custody *ret_custody)
 
     const size_t rows_n = max(h->rows_all_n, h->rows_n);
     struct record *rows = sorted_rows(h, rows_n);
-    struct record *missing = memory_new(written_n + 1, sizeof missing[0]);
-    size_t missing_n = 0;
-    size_t awaited = 0;
+    struct missing missing = {.lost = memory_new(written_n + 1, sizeof missing.lost[0]),
+                              .waiting = memory_new(written_n + 1, sizeof missing.waiting[0])};
 
     for (struct proc_id side = {1}; side.v <= h->topology->procs_n; side.v++) {
         if (history_kind(h, side) == PROC_PG) {
-            missing_n += add_missing(h, side, rows, rows_n, missing + missing_n, &awaited);
+            add_missing(h, side, rows, rows_n, &missing);
         }
     }
 
-    /* Both sides of a pair may have written the same record. */
-    qsort(missing, missing_n, sizeof missing[0], by_key_and_time);
-    *ret_custody = (struct custody){.lost = memory_new(missing_n + 1, sizeof ret_custody->lost[0]),
-                                    .awaited = awaited};
-    for (size_t i = 0; i < missing_n; i++) {
-        if (i == 0 || by_key(&missing[i - 1], &missing[i]) != 0) {
-            ret_custody->lost[ret_custody->lost_n++] = missing[i].event;
-        }
-    }
+    *ret_custody = (struct custody){.awaited = missing.awaited};
+    ret_custody->lost = first_events(missing.lost, missing.lost_n, &ret_custody->lost_n);
+    ret_custody->waiting =
+        first_events(missing.waiting, missing.waiting_n, &ret_custody->waiting_n);
 
     ret_custody->altered = memory_new(h->rows_n + 1, sizeof ret_custody->altered[0]);
     for (size_t i = 0; i < h->rows_n; i++) {
         ret_custody->altered[i] = is_altered(h, &h->rows[i]);
     }
 
-    free(missing);
+    free(missing.lost);
+    free(missing.waiting);
     free(rows);
 }
 
 void custody_free(struct custody *custody)
 {
     free(custody->lost);
+    free(custody->waiting);
     free(custody->altered);
     *custody = (struct custody){.lost = NULL};
 }

@@ -12,7 +12,10 @@ struct custody {
     const struct event **lost; /* one EVENT_TCD_WRITTEN for each record that has no row */
     size_t lost_n;
     size_t awaited; /* such events whose record was not due yet */
-    bool *altered;  /* by row: its call, device or outcome is not what was written */
+    /* Of those, one for each record that a fault keeps in its side's outbox. */
+    const struct event **waiting;
+    size_t waiting_n;
+    bool *altered; /* by row: its call, device or outcome is not what was written */
 };
 
 /* Free with custody_free. The record databases must have been read. */

@@ -515,6 +515,10 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
         return h->part.until_us != 0 ? "the leg outlasted the part of the run in which it began"
                                      : NOT_DUE;
     }
+    if (entry->waits && entry->found != LEDGER_DUPLICATE) {
+        entry->found = LEDGER_LEFT_OUT;
+        return "a fault kept the record waiting in an outbox";
+    }
     if (entry->predicted == LEDGER_LEFT_OUT) {
         entry->found = LEDGER_LEFT_OUT;
         return "no PG side was active yet, or a SIP phone transferred the call";
@@ -607,6 +611,7 @@ static void judge_all(const struct history *h, struct ledger *l)
     stored_rows_find(h, &e.stored);
     custody_find(h, &e.custody);
     l->awaited = e.custody.awaited;
+    l->waiting = e.custody.waiting_n;
     tracked_legs_find(h, &e.tracked);
 
     /* Each row, and each missing record, may need an entry of its own. */
@@ -616,7 +621,7 @@ static void judge_all(const struct history *h, struct ledger *l)
     memcpy(lost + e.custody.lost_n, e.tracked.unwritten, e.tracked.unwritten_n * sizeof lost[0]);
     l->entries = memory_more(l->entries, l->entries_n + h->rows_n + lost_n + 1, sizeof *l->entries);
 
-    match_rows(h, lost, lost_n, l);
+    match_rows(h, lost, lost_n, e.custody.waiting, e.custody.waiting_n, l);
     for (size_t i = 0; i < l->entries_n; i++) {
         judge(h, &e, l, &l->entries[i]);
     }
@@ -707,6 +712,7 @@ void ledger_add(const struct history *outline, struct ledger *sum, const struct 
     }
     sum->uncounted += part->uncounted;
     sum->awaited += part->awaited;
+    sum->waiting += part->waiting;
     sum->proven += part->proven;
     sum->has_legs = sum->has_legs || part->has_legs;
     sum->owes = sum->owes || part->owes;

@@ -45,6 +45,7 @@ struct ledger_entry {
     uint32_t pair;       /* of PG sides, for an entry with a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
     bool none_due;       /* no record is due: the call went on to an agent, or never arrived */
+    bool waits;          /* one of its records is in an outbox (struct custody) */
     uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
     uint32_t allowed;    /* the same as classes: bits 1 << class */
     enum ledger_class predicted, found;
@@ -60,6 +61,7 @@ struct ledger {
     uint64_t by_class[LEDGER_CLASSES];
     uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
     uint64_t awaited;   /* as in struct custody */
+    uint64_t waiting;   /* records that a fault keeps in an outbox; their legs are left out */
     uint64_t proven;    /* wrong entries that the events prove, so that no delay explains them */
     struct cases cases;
     bool has_legs, conclusive;

@@ -339,9 +339,9 @@ static void find_entries(struct match *m)
     }
 }
 
-/* Of the entries of `legs` at the record's phone or route point, prefer one without a row. */
-static struct ledger_entry *entry_of_lost(const struct match *m, struct key_index_row legs,
-                                          const struct event *written)
+/* Of the entries of `legs` at the record's phone or route point, prefer one without a record. */
+static struct ledger_entry *entry_among(const struct match *m, struct key_index_row legs,
+                                        const struct event *written)
 {
     struct ledger_entry *found = NULL;
 
@@ -354,7 +354,7 @@ static struct ledger_entry *entry_of_lost(const struct match *m, struct key_inde
             const bool fits =
                 call_id_eq(leg->call, written->call) || call_id_eq(leg->moved_from, written->call);
             if (fits && device_id_eq(device, written->device) &&
-                (found == NULL || entry->rows_n < found->rows_n)) {
+                (found == NULL || entry->rows_n + entry->waits < found->rows_n + found->waits)) {
                 found = entry;
             }
         }
@@ -362,15 +362,21 @@ static struct ledger_entry *entry_of_lost(const struct match *m, struct key_inde
     return found;
 }
 
-static void add_lost(struct match *m, const struct event *written)
+/* The entry of a record that has no row, or NULL. */
+static struct ledger_entry *entry_of_written(const struct match *m, const struct event *written)
 {
     const struct history_index *index = &m->h->index;
     struct ledger_entry *entry =
-        entry_of_lost(m, key_index_of(&index->legs_by_call, written->call.v), written);
+        entry_among(m, key_index_of(&index->legs_by_call, written->call.v), written);
     if (entry == NULL) {
-        entry = entry_of_lost(m, key_index_of(&index->legs_by_origin, written->call.v), written);
+        entry = entry_among(m, key_index_of(&index->legs_by_origin, written->call.v), written);
     }
+    return entry;
+}
 
+static void add_lost(struct match *m, const struct event *written)
+{
+    struct ledger_entry *entry = entry_of_written(m, written);
     if (entry == NULL) {
         entry = &m->l->entries[m->l->entries_n++];
         *entry = (struct ledger_entry){.leg = UINT32_MAX};
@@ -379,7 +385,7 @@ static void add_lost(struct match *m, const struct event *written)
 }
 
 void match_rows(const struct history *h, const struct event *const *lost, size_t lost_n,
-                struct ledger *l)
+                const struct event *const *waiting, size_t waiting_n, struct ledger *l)
 {
     struct match m = {.h = h, .l = l};
     l->rows = memory_new(h->rows_n + 1, sizeof l->rows[0]);
@@ -397,6 +403,12 @@ void match_rows(const struct history *h, const struct event *const *lost, size_t
     add_unmatched_rows(&m);
     for (size_t i = 0; i < lost_n; i++) {
         add_lost(&m, lost[i]);
+    }
+    for (size_t i = 0; i < waiting_n; i++) {
+        struct ledger_entry *entry = entry_of_written(&m, waiting[i]);
+        if (entry != NULL) {
+            entry->waits = true;
+        }
     }
     group_rows(&m);
 

@@ -1,6 +1,6 @@
-/* Two properties of all standard checks, over simulated runs of `small` and `default`: a sound
- * cluster is not accused, and a harmless fault excuses nothing. Each run is judged in virtual time,
- * and again with the slack of real clocks.
+/* Properties of all standard checks, over simulated runs: a sound cluster is not accused, an outage
+ * that is left in place fails LIVE-1 alone, and a harmless fault excuses nothing. Each run is judged
+ * in virtual time, and again with the slack of real clocks.
  *
  * REHOME_ONE_FAULT_SEEDS=A..B plays other seeds. */
 #include "tests/unit/cluster/chaos/random/damage.h"
@@ -10,6 +10,8 @@
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/fault_words.h"
+#include "cluster/judge/figures/site_service.h"
+#include "cluster/judge/recording/judged.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"
@@ -46,20 +48,24 @@ struct run {
     struct history_row *rows;
 };
 
-static void run_begin(struct run *r, uint64_t seed)
+static void run_begin_on(struct run *r, uint64_t seed, const char *topology)
 {
     *r = (struct run){.seed = seed, .rand = {seed}};
     assert_int_equal(scenario_file_parse("calm.yaml", scenario_text, stderr, &r->scenario), ERR_OK);
-    r->options =
-        (struct scenario_sim_options){.scenario = r->scenario,
-                                      .trigger = r->scenario->triggers,
-                                      .topology = seed % DEFAULT_ONE_IN == 0 ? "default" : "small",
-                                      .seed = seed,
-                                      .quiet = true};
+    r->options = (struct scenario_sim_options){.scenario = r->scenario,
+                                               .trigger = r->scenario->triggers,
+                                               .topology = topology,
+                                               .seed = seed,
+                                               .quiet = true};
 
     assert_int_equal(scenario_sim_open(&r->options, &r->sim), OUTCOME_DONE);
     r->world = scenario_sim_world(r->sim);
     r->t = sim_world_topology(r->world);
+}
+
+static void run_begin(struct run *r, uint64_t seed)
+{
+    run_begin_on(r, seed, seed % DEFAULT_ONE_IN == 0 ? "default" : "small");
 }
 
 static void run_for(struct run *r, int64_t us)
@@ -209,6 +215,8 @@ static void judge(const struct history *unprepared, bool exact, struct verdicts 
     h.exact = exact;
     history_prepare(&h);
     ret->n = check_run(&h, NULL, 0, ret->of, &ret->all);
+    judged_unhealed_outage(&h, ret->of, ret->n);
+    ret->all = check_sum_up(ret->of, ret->n);
     history_free(&h);
 }
 
@@ -255,7 +263,8 @@ static bool is_accused(const struct run *r)
 }
 
 /* Play each seed, and demand that `violates` holds for none. */
-static void try_seeds(unsigned long long last, bool (*violates)(struct run *r))
+static void try_seeds(unsigned long long last, void (*begin)(struct run *r, uint64_t seed),
+                      bool (*violates)(struct run *r))
 {
     unsigned long long first = 1;
     const char *seeds = getenv("REHOME_ONE_FAULT_SEEDS");
@@ -264,7 +273,7 @@ static void try_seeds(unsigned long long last, bool (*violates)(struct run *r))
     unsigned violations = 0;
     for (uint64_t seed = first; seed <= last; seed++) {
         static struct run r;
-        run_begin(&r, seed);
+        begin(&r, seed);
         violations += violates(&r);
         run_free(&r);
     }
@@ -286,7 +295,7 @@ static bool accuses_after_one_fault(struct run *r)
 
 TEST(test_one_fault__a_sound_cluster_is_not_accused)
 {
-    try_seeds(48, accuses_after_one_fault);
+    try_seeds(48, run_begin, accuses_after_one_fault);
 }
 
 TEST(test_one_fault__a_leg_in_wrap_up_behind_a_slow_link_is_not_called_unseen)
@@ -345,6 +354,116 @@ TEST(test_one_fault__home_1_catches_a_gateway_that_stays_behind_a_cut_for_too_lo
 
     free(events);
     run_free(&r);
+}
+
+/* -- An outage that is left in place fails LIVE-1 alone. -- */
+
+static void run_begin_anywhere(struct run *r, uint64_t seed)
+{
+    static const char *const sites[] = {"small", "cvp", "tests/data/topologies/desktops.yaml",
+                                        "tests/system/chaos/islands.yaml"};
+    run_begin_on(r, seed, sites[seed % (sizeof sites / sizeof sites[0])]);
+}
+
+/* A fault that takes a server away. People often take the servers of one kind together. */
+static struct sim_fault draw_loss(struct run *r, uint64_t among)
+{
+    static const enum fault_kind kinds[] = {FAULT_CRASH,  FAULT_STOP,      FAULT_POWER,  FAULT_HANG,
+                                            FAULT_UNPLUG, FAULT_PARTITION, FAULT_ONE_WAY};
+    struct sim_fault f = {.kind = kinds[rand_below(&r->rand, sizeof kinds / sizeof kinds[0])],
+                          .target = draw_proc(r, among),
+                          .until_us = INT64_MAX / 2};
+    if (fault_has_parts(f.kind)) {
+        draw_sides(r, &f);
+    }
+    return f;
+}
+
+static void lose_servers(struct run *r)
+{
+    uint64_t left = design_servers(r->t);
+    uint64_t among = left;
+
+    for (int64_t n = rand_between(&r->rand, 1, 3); n > 0; n--) {
+        const struct sim_fault f = draw_loss(r, among);
+        const struct proc_id lost =
+            draw_proc(r, among & (f.group | f.others | proc_set_of(f.target)));
+        assert_true(sim_world_inject(r->world, &f));
+        run_for(r, rand_between(&r->rand, 1, 2 * S));
+
+        left &= ~(proc_set_of(lost) | proc_set_of(f.target));
+        among = left & design_kind(r->t, topology_proc_of(r->t, lost)->kind);
+        if (among == 0 || one_in(r, 3)) {
+            among = left;
+        }
+    }
+}
+
+/* Whether the figures say that no caller, or no agent, is served at the end. */
+static bool ends_closed(const struct run *r)
+{
+    struct history h = r->whole;
+    struct run_figures *f = memory_new(1, sizeof *f);
+    history_prepare(&h);
+    run_figures_init(f, &h);
+    run_figures_take(f, &h);
+    run_figures_finish(f);
+
+    const struct site_state *s = &f->effects.state;
+    const bool closed = site_service_is_closed(s) || s->out[SITE_AGENTS] == s->count[SITE_AGENTS];
+
+    run_figures_free(f);
+    free(f);
+    history_free(&h);
+    return closed;
+}
+
+static bool is_misjudged(const struct check_result *c, bool closed, bool lasted)
+{
+    if (strcmp(c->id, "LIVE-1") != 0) {
+        return c->verdict == VERDICT_FAIL;
+    }
+    if (!lasted) {
+        return c->verdict == VERDICT_FAIL;
+    }
+    return closed && c->verdict != VERDICT_FAIL;
+}
+
+static unsigned closed_runs;
+
+static bool misjudges_an_outage(struct run *r)
+{
+    static struct verdicts v;
+    const bool lasted = !one_in(r, 4);
+    lose_servers(r);
+    run_for(r, lasted ? rand_between(&r->rand, 20 * S, 30 * S) : draw_time(r) % (4 * S));
+    run_end(r);
+
+    const bool closed = ends_closed(r);
+    bool wrong = false;
+    closed_runs += closed;
+
+    for (int exact = 1; exact >= 0 && !wrong; exact--) {
+        judge(&r->whole, exact, &v);
+        for (const struct check_result *c = v.of; c < v.of + v.n; c++) {
+            if (is_misjudged(c, closed, lasted)) {
+                print_message("%s is %s%s: %s\n", c->id, check_verdict_text(c->verdict),
+                              exact ? "" : " with slack", c->observed);
+                wrong = true;
+            }
+        }
+    }
+
+    if (wrong) {
+        print_faults(r);
+    }
+    return wrong;
+}
+
+TEST(test_one_fault__an_outage_that_is_left_in_place_fails_live_1_alone)
+{
+    try_seeds(30, run_begin_anywhere, misjudges_an_outage);
+    assert_true(closed_runs > 0);
 }
 
 /* -- A harmless fault excuses nothing. -- */
@@ -468,7 +587,7 @@ static bool a_short_delay_matters(struct run *r)
 
 TEST(test_one_fault__a_delay_of_a_millisecond_or_two_changes_no_result)
 {
-    try_seeds(16, a_short_delay_matters);
+    try_seeds(16, run_begin, a_short_delay_matters);
 }
 
 static bool the_private_network_matters_to_nodes(struct run *r)
@@ -491,5 +610,5 @@ static bool the_private_network_matters_to_nodes(struct run *r)
 
 TEST(test_one_fault__the_private_network_changes_no_result_about_nodes_and_phones)
 {
-    try_seeds(8, the_private_network_matters_to_nodes);
+    try_seeds(8, run_begin, the_private_network_matters_to_nodes);
 }

@@ -96,6 +96,30 @@ TEST(test_check_home__home_1_catches_a_phone_that_never_goes_home)
     good_run_caught("HOME-1");
 }
 
+/* The phone has no node at the end. A node without a lease cannot take it, but that is an excuse
+ * only if the faults have left no majority. */
+TEST(test_check_home__home_1_leaves_a_phone_to_live_1_only_if_no_node_can_serve_it)
+{
+    static const struct {
+        bool majority, lease, fails;
+    } cases[] = {{false, false, false}, {false, true, true}, {true, false, true}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const int64_t at_us = GOOD_END - 20000 * GOOD_MS;
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at_us)->device.v = 9;
+        good_run_event(cases[i].lease ? EVENT_LEASE_GOT : EVENT_LEASE_LOST, GOOD_SUB1, at_us);
+        good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", at_us);
+        if (!cases[i].majority) {
+            good_run_fault(EVENT_FAULT, GOOD_SUB2, "crash", at_us);
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, cases[i].fails);
+        history_free(&good);
+    }
+}
+
 static struct event *configure(const char *text, int64_t at_us)
 {
     struct event *e = good_run_event(EVENT_CONFIG_WRITTEN, GOOD_PUB, at_us);

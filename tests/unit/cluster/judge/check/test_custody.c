@@ -168,6 +168,49 @@ TEST(test_custody__a_record_waits_while_its_side_or_the_controller_is_down)
     }
 }
 
+static uint64_t waiting(void)
+{
+    reconcile();
+    const uint64_t n = ledger.waiting;
+    release();
+    return n;
+}
+
+/* The leg ends at 600 ms, and its side writes the record at once. */
+static uint32_t leg_with_a_record_but_no_row(void)
+{
+    good_run_make();
+    const uint32_t leg = leg_at(200, 600);
+    struct event *e = good_run_event(EVENT_TCD_WRITTEN, GOOD_PGB, T + 700 * GOOD_MS);
+    e->call = good_legs[leg].call;
+    e->device = good_legs[leg].device;
+    e->value = KEY;
+    return leg;
+}
+
+TEST(test_custody__a_record_behind_a_dead_controller_is_waiting_and_its_leg_left_out)
+{
+    const uint32_t leg = leg_with_a_record_but_no_row();
+    dies(GOOD_ICMA, 0);
+    assert_int_equal(found_at(leg), LEDGER_LEFT_OUT);
+
+    (void)leg_with_a_record_but_no_row();
+    dies(GOOD_ICMA, 0);
+    assert_int_equal(waiting(), 1);
+}
+
+TEST(test_custody__a_fault_beside_the_way_to_the_controller_lets_no_record_wait)
+{
+    (void)leg_with_a_record_but_no_row();
+    good_run_cut(GOOD_PUB, true, 9, T - 5000 * GOOD_MS, HISTORY_FOREVER);
+    good_run_cut(GOOD_ICMA, false, 9, T - 5000 * GOOD_MS, HISTORY_FOREVER);
+    reconcile();
+
+    assert_int_equal(ledger.waiting, 0);
+    assert_int_equal(ledger.by_class[LEDGER_LOST], 1);
+    release();
+}
+
 TEST(test_custody__a_record_of_the_last_seconds_may_be_on_its_way)
 {
     good_run_make();
