@@ -210,11 +210,11 @@ recovers_and_takes_back() {
     healthy
     [ "$(forwards)" = '{"1007":"1008"}' ]
     eventually 10 epochs_above 400000
-    "$REHOME" down --json | jq_true '.verdict != "fail" and (.summary | contains("replaced the registry 2 times, and may have discarded"))'
+    "$REHOME" down --json | jq_true '.verdict != "fail" and (.ending.cost | contains("replaced the registry 2 times, and may have discarded"))'
 
     # The next run starts in that era, and has lost nothing.
     "$REHOME" up --topology small --quiet
-    "$REHOME" down --json | jq_true '.summary | contains("replaced the registry") | not'
+    "$REHOME" down --json | jq_true '.ending.cost | contains("replaced the registry") | not'
 }
 
 @test "a backup outlasts the loss of all logs, and an edit of the topology" {
