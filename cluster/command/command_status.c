@@ -4,6 +4,7 @@
 #include "cluster/command/status_json.h"
 #include "cluster/judge/figures/site_procs.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
+#include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/query/cluster_view.h"
@@ -423,6 +424,7 @@ int command_status(const struct options *o, struct view *s)
         (void)stored_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
         (void)disk_loss_check_quorum(&s->cluster, &s->cluster_status);
         disk_loss_explain_wait(&s->cluster, &s->cluster_status);
+        controller_wait_explain(&s->cluster, &s->cluster_status);
     }
     faults_free(&faults);
     return healthy ? OUTCOME_DONE : OUTCOME_NO;

@@ -2,11 +2,13 @@
 
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
+#include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/proc_set.h"
 
 #define SETTLE_MS  10000
@@ -180,9 +182,11 @@ int fault_progress_lost_disks(struct view *s)
 {
     TRY(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
 
-    if (disk_loss_nodes(&s->cluster) != 0) {
+    const struct topology *t = &s->cluster.topology;
+    if (disk_loss_find(&s->cluster, design_kind(t, PROC_NODE) | design_kind(t, PROC_ICM)) != 0) {
         status_poll_run(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
         disk_loss_explain_wait(&s->cluster, &s->cluster_status);
+        controller_wait_explain(&s->cluster, &s->cluster_status);
     }
     return OUTCOME_DONE;
 }

@@ -83,13 +83,8 @@ static void remove_range(struct items *items, size_t from, size_t until)
     items->n -= until - from;
 }
 
-void sim_db_free(struct sim_db **store)
+static void free_content(struct sim_db *s)
 {
-    struct sim_db *s = *store;
-    if (s == NULL) {
-        return;
-    }
-
     struct items *all[] = {&s->queue, &s->records, &s->last, &s->ordered};
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         if (all[i]->at != NULL) {
@@ -102,8 +97,22 @@ void sim_db_free(struct sim_db **store)
     free(s->older.slots);
     free(s->rows);
     free(s->outcomes);
-    free(s);
-    *store = NULL;
+}
+
+void sim_db_free(struct sim_db **store)
+{
+    if (*store != NULL) {
+        free_content(*store);
+        free(*store);
+        *store = NULL;
+    }
+}
+
+void sim_db_wipe(struct sim_db *s)
+{
+    free_content(s);
+    *s =
+        (struct sim_db){.config = s->config, .rand = s->rand, .faults = s->faults, .life = s->life};
 }
 
 /* -- Items. -- */
@@ -267,19 +276,26 @@ static void grow(struct set *set)
     *set = bigger;
 }
 
-/* Find or add the slot for the identity of `msg`, and return a pointer to its RecoveryKey. In a new
- * slot that is 0 until the caller sets it. */
-static int64_t *find_held(struct sim_db *s, const struct msg *msg)
+static uint64_t identity_of(const struct msg *msg)
 {
     const struct record_identity identity = record_identity(msg);
     uint64_t hash = scramble((uint64_t)msg->kind);
     for (size_t i = 0; i < RECORD_IDENTITY_MAX; i++) {
         hash = scramble(hash ^ (uint64_t)identity.columns[i]);
     }
-    if (hash == 0) {
-        hash = 1; /* 0 marks a free slot */
-    }
+    return hash != 0 ? hash : 1; /* 0 marks a free slot */
+}
 
+static bool is_in(const struct set *set, uint64_t identity)
+{
+    return set->cap > 0 && slot_of(set, identity)->identity != 0;
+}
+
+/* Find or add the slot for the identity of `msg`, and return a pointer to its RecoveryKey. In a new
+ * slot that is 0 until the caller sets it. */
+static int64_t *find_held(struct sim_db *s, const struct msg *msg)
+{
+    const uint64_t hash = identity_of(msg);
     if (!s->config.keep && s->identities.n == KEYS_MAX) {
         free(s->older.slots);
         s->older = s->identities;
@@ -289,8 +305,7 @@ static int64_t *find_held(struct sim_db *s, const struct msg *msg)
         grow(&s->identities);
     }
 
-    const bool old = s->older.cap > 0 && slot_of(&s->older, hash)->identity != 0;
-    struct slot *slot = slot_of(old ? &s->older : &s->identities, hash);
+    struct slot *slot = slot_of(is_in(&s->older, hash) ? &s->older : &s->identities, hash);
     s->identities.n += slot->identity == 0;
     slot->identity = hash;
     return &slot->recovery_key;
@@ -538,6 +553,45 @@ void sim_db_crash(struct sim_db *s)
         remove_range(&s->queue, 0, s->queue.n);
     }
     s->durable = s->ticket;
+}
+
+/* The identity of a stored call record; 0 for a record of another kind. */
+static uint64_t call_record_in(struct sim_db *s, const struct item *item)
+{
+    enum err err = codec_unpack_message(item->bytes, item->len, &s->message);
+    ASSERT(err == ERR_OK);
+    return s->message.kind == MSG_RECORD_TCD ? identity_of(&s->message) : 0;
+}
+
+static bool holds(struct sim_db *s, uint64_t identity)
+{
+    for (size_t i = 0; i < s->records.n; i++) {
+        if (call_record_in(s, &s->records.at[i]) == identity) {
+            return true;
+        }
+    }
+    return is_in(&s->identities, identity) || is_in(&s->older, identity);
+}
+
+bool sim_db_has_only_copy(struct sim_db *s, struct sim_db *const *others, size_t others_n)
+{
+    /* A controller without a partner keeps rows, but not the records that they came from. */
+    if (others_n == 0) {
+        return s->identities.n + s->records.n > 0;
+    }
+
+    const struct items *own = s->config.rows ? &s->ordered : &s->records;
+    for (size_t i = 0; i < own->n; i++) {
+        const uint64_t identity = call_record_in(s, &own->at[i]);
+        bool safe = identity == 0;
+        for (size_t k = 0; k < others_n && !safe; k++) {
+            safe = holds(others[k], identity);
+        }
+        if (!safe) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool sim_db_is_idle(const struct sim_db *s)

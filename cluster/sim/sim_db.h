@@ -69,6 +69,10 @@ bool sim_db_row_after(struct sim_db *s, int64_t after, const int64_t held[2], st
 /* Whether every write is durable. */
 bool sim_db_is_idle(const struct sim_db *s);
 void sim_db_crash(struct sim_db *s);
+/* After a crash: all that was stored is gone. The faults of the disk stay. */
+void sim_db_wipe(struct sim_db *s);
+/* Whether it has a call record on its disk that none of the `others` has. */
+bool sim_db_has_only_copy(struct sim_db *s, struct sim_db *const *others, size_t others_n);
 void sim_db_set(struct sim_db *s, const struct sim_db_faults *faults);
 struct sim_db_row {
     struct history_row row; /* at_us is the wall clock of the PG side that wrote it */

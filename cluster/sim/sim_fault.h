@@ -21,7 +21,7 @@ struct sim_fault {
     uint64_t others; /* the other side of the cut; 0: all other processes */
     bool reject;     /* PARTITION, PRIVATE: the sender gets an immediate reset */
     bool one_way;    /* PRIVATE: only what the target's side sends is lost */
-    bool wipe;       /* CRASH, POWER: the node also loses its disk */
+    bool wipe;       /* CRASH, POWER: the process also loses its disk */
     bool private;    /* SLOW: it is of the private network */
     struct fault_amounts amounts;
 };

@@ -115,6 +115,9 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         l->icm = sim_pages_new(sizeof *l->icm);
         icm_process_init(l->icm, c->topology, c->self, c->world, c->wall_offset_us);
         l->process = icm_process_entries(l->icm);
+        if (c->abstains) {
+            mds_lose_disk(&l->icm->mds, c->incarnation);
+        }
         break;
     case PROC_FLEET:
         l->fleet_bytes = fleet_size(c->topology, c->self);

@@ -8,6 +8,7 @@
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
 #include "node/hub/turn.h"
+#include "node/process/icm.h"
 #include "node/process/node.h"
 #include "node/replica/replica_rejoin.h"
 
@@ -732,16 +733,24 @@ void sim_proc_replace(struct sim_proc *p)
 
 void sim_proc_wipe(struct sim_proc *p)
 {
-    ASSERT(!p->alive && p->kind == PROC_NODE);
-    replace_disk(p);
+    ASSERT(!p->alive);
+    if (p->kind == PROC_NODE) {
+        replace_disk(p);
+    } else {
+        sim_db_wipe(p->store);
+    }
+
     p->wiped = true;
-    p->abstains = true;
+    p->abstains = p->kind != PROC_PG;
 }
 
 bool sim_proc_abstains(const struct sim_proc *p)
 {
     if (!p->abstains || !p->alive) {
         return p->abstains;
+    }
+    if (p->kind == PROC_ICM) {
+        return mds_lacks_disk(&sim_life_parts(p->life).icm->mds);
     }
     return replica_rejoin_abstains(&sim_life_parts(p->life).node->member.replica);
 }

@@ -55,9 +55,9 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how);
 void sim_proc_stop(struct sim_proc *p);
 /* A node stops, and starts again with an empty disk. */
 void sim_proc_replace(struct sim_proc *p);
-/* A node that is not alive loses its disk. It rejoins as one that `rehome start` brings back. */
+/* A node or side that is not alive loses its disk. It comes back as after `rehome start`. */
 void sim_proc_wipe(struct sim_proc *p);
-/* Whether the node has lost its disk, and does not have the log again. */
+/* Whether a node or controller side has lost its disk, and has not made up for that yet. */
 bool sim_proc_abstains(const struct sim_proc *p);
 /* Hang or resume the process; its input queues up while it hangs. */
 void sim_proc_pause(struct sim_proc *p, bool on);

@@ -212,7 +212,7 @@ static bool has_disk(const struct sim_world *w, struct proc_id target)
 }
 
 /* If most voters lost their disks, an operator would have to choose what to give up. */
-static bool may_wipe(const struct sim_world *w, struct proc_id node)
+static bool may_wipe_node(const struct sim_world *w, struct proc_id node)
 {
     const uint64_t nodes = design_kind(w->config.topology, PROC_NODE);
     uint64_t kept = nodes & ~proc_set_of(node);
@@ -221,7 +221,29 @@ static bool may_wipe(const struct sim_world *w, struct proc_id node)
             kept &= ~proc_set_of(id);
         }
     }
-    return proc_set_has(nodes, node) && members_majority(w->members.known[node.v], kept);
+    return members_majority(w->members.known[node.v], kept);
+}
+
+/* The loss of a record's only copy rightly fails a run. An outbox is no copy of a logger's row,
+ * because the acknowledgement may be on its way. */
+static bool may_wipe_side(const struct sim_world *w, struct proc_id side)
+{
+    const struct topology *t = w->config.topology;
+    const uint64_t keepers = design_kind(t, PROC_ICM) | design_sides(t, side);
+    struct sim_db *others[PROCS_MAX];
+    size_t n = 0;
+    PROC_SET_EACH (id, keepers & ~proc_set_of(side)) {
+        others[n++] = sim_proc_store(w->procs[id.v]);
+    }
+    return !sim_db_has_only_copy(sim_proc_store(w->procs[side.v]), others, n);
+}
+
+static bool may_wipe(const struct sim_world *w, struct proc_id target)
+{
+    if (topology_proc_of(w->config.topology, target)->kind == PROC_NODE) {
+        return may_wipe_node(w, target);
+    }
+    return has_disk(w, target) && may_wipe_side(w, target);
 }
 
 static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)

@@ -12,15 +12,24 @@
 /* The next start is the first after the loss. The process removes the marker. */
 #define WIPED_FILE "wiped"
 /* A node has forgotten what it promised (node/replica/replica_rejoin.h). It removes the marker when
- * it has the log again. The command does so earlier if there is no majority without the node. */
+ * it has the log again. The command does so earlier if there is no majority without the node.
+ *
+ * A controller side has forgotten which epochs and keys it issued (node/role/icm/mds.h). It removes
+ * the marker when it has stored safe ones. An operator does so earlier to give up its partner. */
 #define WIPED_ABSTAINS_FILE "abstains"
 
-#define WIPED_START_TEXT "wiped"      /* of that first process_start */
-#define WIPED_FAULT_TEXT "power wipe" /* of the fault that is inferred before it */
+#define WIPED_START_TEXT "wiped"         /* of that first process_start */
+#define WIPED_FAULT_TEXT "power wipe"    /* of the fault that is inferred before it */
+#define WIPED_WAIT_TEXT  "lost its disk" /* of the mds_state of a side that waits for `peer` */
 
 static inline bool wiped_is_start(const struct event *e)
 {
     return e->kind == EVENT_PROCESS_START && strcmp(e->text, WIPED_START_TEXT) == 0;
+}
+
+static inline bool wiped_is_wait(const struct event *e)
+{
+    return e->kind == EVENT_MDS_STATE && strcmp(e->text, WIPED_WAIT_TEXT) == 0;
 }
 
 #endif

@@ -83,6 +83,15 @@ late_calls() {
     run -3 play 'at: 0s, for: 5s, fault: crash, target: sub1, wipe: true' 'at: 1s, for: 5s, fault: crash, target: sub2, wipe: true'
 }
 
+@test "a wiped controller side waits for its partner by design, but no record's only copy is wiped" {
+    run -3 play 'at: 9s, for: 1s, fault: crash, target: icma, wipe: true'
+
+    sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >site.yaml
+    topology=./site.yaml
+    run -0 play 'at: 9s, for: 40s, fault: crash, target: icmb' 'at: 9s, for: 1s, fault: crash, target: icma, wipe: true'
+    jq_true '.summary | contains("by design: a controller side had lost its disk")' <<<"$output"
+}
+
 @test "seeds wipe disks beside hangs and cuts" {
     run -0 "$REHOME" sim --seeds 7 --print
     [[ "$output" == *"fault: partition"*"fault: hang"*"wipe: true"* ]]

@@ -5,8 +5,9 @@
 
 #include "cluster/chaos/scenario/scenario.h"
 
-/* In one seed of five, nodes lose their disks when they crash, and one does so while an old leader
- * sleeps behind a cut. `kinds` must allow crashes, hangs and cuts, and no change of members. */
+/* In one seed of five, nodes and sides lose their disks when they crash. One node does so while an
+ * old leader sleeps behind a cut, and one controller side while its partner is down. `kinds` must
+ * allow crashes, hangs and cuts, and no change of members. */
 void chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s);
 
 #endif

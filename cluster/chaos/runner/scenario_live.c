@@ -75,7 +75,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
     struct scenario_live *live = context;
     if (f->wipe) {
         return outcome_error(OUTCOME_CONFIG, "add --backend sim",
-                             "only the simulation wipes a disk; on real processes, kill the node "
+                             "only the simulation wipes a disk; on real processes, kill the target "
                              "and delete its folder");
     }
 

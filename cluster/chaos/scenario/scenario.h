@@ -241,7 +241,7 @@ struct scenario_entry {
     char sides[SCENARIO_TEXT_LEN];
     enum cut_net net;
     bool reject;
-    bool wipe;    /* the node also loses its disk; only in the simulation */
+    bool wipe;    /* the target also loses its disk; only in the simulation */
     bool overlap; /* a cut that does not wait for other faults of its processes */
     struct fault_params params;
 };

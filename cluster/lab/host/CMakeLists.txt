@@ -8,6 +8,7 @@ rehome_library(host
         build_id.c
         clocks.c
         bundled_files.c
+        controller_wait.c
         deploy.c
         descendants.c
         disk_budget.c

@@ -12,6 +12,7 @@
 #include "node/runtime/call_log.h"
 #include "node/runtime/os/state.h"
 #include "node/runtime/spine.h"
+#include "node/runtime/store/logger.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -23,13 +24,26 @@
 #define RELEASED         "released" /* beside the links: disk_loss_release has freed the node */
 #define UNFETCHED_STARTS 16 /* a process may have started this often in events that are lost */
 
-/* NO_LOG: somebody has removed a node's damaged log, and the marker that would stop its start. */
+/* NO_LOG: somebody has removed a node's damaged log, and the marker that would stop its start; or
+ * the database of a controller side. */
 enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS, FOLDER_NO_LOG };
 
 static bool is_node(const struct cluster *c, const char *name)
 {
     return proc_set_has(design_kind(&c->topology, PROC_NODE),
                         topology_proc_named(&c->topology, name));
+}
+
+static bool is_controller(const struct cluster *c, const char *name)
+{
+    return proc_set_has(design_kind(&c->topology, PROC_ICM),
+                        topology_proc_named(&c->topology, name));
+}
+
+/* Whether the process has made promises that it must not break after the loss of its disk. */
+static bool must_abstain(const struct topology_proc *p)
+{
+    return p->kind == PROC_NODE || p->kind == PROC_ICM;
 }
 
 /* -- What outlives a folder. -- */
@@ -179,6 +193,10 @@ static enum folder look_here(const struct cluster *c, const char *name)
         return FOLDER_ABSTAINS;
     }
 
+    if (is_controller(c, name) && lacks(c, name, LOGGER_FILE)) {
+        return FOLDER_NO_LOG;
+    }
+
     const bool no_log = is_node(c, name) && lacks(c, name, "raft") && lacks(c, name, "joined");
     return no_log ? FOLDER_NO_LOG : FOLDER_WHOLE;
 }
@@ -204,7 +222,7 @@ static int mark_here(const struct cluster *c, struct proc_id id, uint64_t starts
     TRY(script_disk(c, proc_set_of(id), "unmount"));
     disk_loss_restore_events(c);
 
-    if ((p->kind == PROC_NODE && state_marker_set(folder, WIPED_ABSTAINS_FILE) != ERR_OK) ||
+    if ((must_abstain(p) && state_marker_set(folder, WIPED_ABSTAINS_FILE) != ERR_OK) ||
         state_marker_set(folder, WIPED_FILE) != ERR_OK ||
         state_count_set(folder, (struct incarnation){starts}) != ERR_OK) {
         return outcome_errno(OUTCOME_IO, errno, "cannot write in %s", folder);
@@ -224,13 +242,14 @@ static struct machines_job look_job(const struct cluster *c, struct proc_id id)
                         "d='%s/%s'\n"
                         "if [ -e \"$d/" STATE_COUNT_FILE "\" ] || [ -e \"$d/" SPINE_FILE "\" ]\n"
                         "then if [ -e \"$d/" WIPED_ABSTAINS_FILE "\" ]; then echo %d\n"
-                        "  elif %s && [ ! -e \"$d/raft\" ] && [ ! -e \"$d/joined\" ]\n"
+                        "  elif %s && [ ! -e \"$d/raft\" ] && [ ! -e \"$d/joined\" ] ||\n"
+                        "    { %s && [ ! -e \"$d/" LOGGER_FILE "\" ]; }\n"
                         "  then echo %d; fi\n"
                         /* A disk whose server has died hides its files, and cannot be listed. */
                         "elif ls \"$d\" >/dev/null 2>&1 || ! grep -qF \" $d \" /proc/mounts\n"
                         "then echo %d; fi",
                         l.state, name, FOLDER_ABSTAINS, is_node(c, name) ? "true" : "false",
-                        FOLDER_NO_LOG, FOLDER_EMPTY);
+                        is_controller(c, name) ? "true" : "false", FOLDER_NO_LOG, FOLDER_EMPTY);
 }
 
 /* Frees the output. */
@@ -253,8 +272,8 @@ static int mark_there(const struct cluster *c, struct proc_id id, uint64_t start
         "(d='%s/%s'; mkdir -p \"$d\" && cd \"$d\" && touch " WIPED_FILE " %s &&\n"
         "echo %" PRIu64 " >count && %s && sync count . && mv count " STATE_COUNT_FILE " &&\n"
         "sync . ..)",
-        l.state, p->name, p->kind == PROC_NODE ? WIPED_ABSTAINS_FILE : "",
-        starts + UNFETCHED_STARTS, l.units ? "chown -R rehome:rehome ." : "true");
+        l.state, p->name, must_abstain(p) ? WIPED_ABSTAINS_FILE : "", starts + UNFETCHED_STARTS,
+        l.units ? "chown -R rehome:rehome ." : "true");
     return machines_do(c, job, MACHINES_START_MS, "prepare the empty folder", NULL);
 }
 
@@ -265,8 +284,11 @@ static int make_abstain(const struct cluster *c, struct proc_id id)
     const char *name = topology_name(&c->topology, id);
     struct machines_layout l;
     if (backend_of(c)->away && machines_layout(c, &l)) {
-        const struct machines_job job = machines_job(
-            id, "(cd '%s/%s' && touch " WIPED_ABSTAINS_FILE " && sync .)", l.state, name);
+        const struct machines_job job =
+            machines_job(id,
+                         "(d='%s/%s'; mkdir -p \"$d\" && cd \"$d\" && touch " WIPED_ABSTAINS_FILE
+                         " &&\n%s && sync .)",
+                         l.state, name, l.units ? "chown rehome:rehome ." : "true");
         return machines_do(c, job, MACHINES_ASK_MS, "mark the empty log", NULL);
     }
 
@@ -284,7 +306,8 @@ static int mark_if_lost(const struct cluster *c, struct proc_id id)
     const bool away = backend_of(c)->away;
     const uint64_t starts = last_incarnation(c, name);
     if (starts == 0) {
-        return OUTCOME_DONE;
+        /* A controller side that an edit has added knows as little as one that lost its disk. */
+        return is_controller(c, name) && has_spare(c, name) ? make_abstain(c, id) : OUTCOME_DONE;
     }
 
     struct shell_output output = {.code = -1};

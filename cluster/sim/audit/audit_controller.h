@@ -24,6 +24,7 @@ struct audit_mds {
     enum mds_state state;              /* as logged */
     struct instant input, waits_until; /* of the last input; for its partner */
     bool slept;                        /* while it was enabled, and has not given up yet */
+    bool empty;                        /* it has lost its disk, and not heard its partner since */
     bool outdated;                     /* it follows, and has ignored a newer state */
     uint64_t stored;                   /* the ticket of the last STORED */
     bool stepped;                      /* its wall clock, and no tick has told of that yet */

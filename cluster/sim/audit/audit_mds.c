@@ -4,6 +4,7 @@
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <string.h>
 
@@ -29,6 +30,9 @@ static bool has_majority(const struct audit_controller *k)
         } else {
             lead += (int)members_count(sides & k->linked) - (int)members_count(sides & ~k->linked);
         }
+    }
+    if (k->mds.empty) {
+        return false;
     }
     return lead > 0 || (lead == 0 && k->m->side == SIDE_A);
 }
@@ -119,6 +123,10 @@ void audit_mds_traced(struct audit_controller *k, const struct event *e)
     if (e->kind == EVENT_PROCESS_START) {
         s->state = MDS_STATE_ISOLATED_DISABLED;
         s->waits_until = instant_add(now, audit_controller_mesh_timeout(k));
+        s->empty = sim_proc_abstains(k->audit->sim_procs[e->proc.v]);
+    } else if (wiped_is_wait(e)) {
+        audit_rule_always(k->c, s->empty && proc_id_eq(e->peer, k->m->peer),
+                          "a controller side waits for its partner without a cause");
     } else if (e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN) {
         read_link(k, e);
         s->input = now;
@@ -207,6 +215,7 @@ void audit_mds_received(struct audit_controller *k, const struct audit_input *in
     struct audit_mds *s = &k->mds;
     if (in->msg->kind == MSG_MDS_STATUS && in->link == LINK_PRIVATE) {
         s->reported = true;
+        s->empty = false;
     } else if (in->msg->kind == MSG_MDS_STATUS) {
         s->tested = true;
         s->other = in->msg->mds_status;
@@ -254,6 +263,9 @@ static void judge_state(struct audit_controller *k, struct instant now)
                       m->now.us >= s->input.us && m->majority.not_before.us == s->waits_until.us &&
                           mds_deadline(m).us <= now.us + m->topology->timers.private_heartbeat.us,
                       "a controller side has a wrong time or timer");
+
+    audit_rule_safety(k->c, !s->empty || (waits && wiped_is_wait(&k->last[EVENT_MDS_STATE])),
+                      "a controller side without its disk does not wait for its partner");
 
     if (!s->reported && waits) {
         audit_rule_always(k->c, !may_be_alone(k, m->now) || other_is(s, MDS_STATE_PAIRED_ENABLED),

@@ -3,6 +3,7 @@
 #include "cluster/judge/figures/fault_words.h"
 #include "node/base/lookup.h"
 #include "node/base/plural.h"
+#include "node/base/wiped.h"
 #include "node/base/workload_key.h"
 
 #include <stdarg.h>
@@ -227,7 +228,11 @@ static void take_centre(struct news *all, const struct event *e, const char *nam
         ADD(BAD, "%s missed events of its CTI Manager", name);
         break;
     case EVENT_MDS_STATE:
-        ADD(PLAIN, "%s %s", name, mds_words(event_mds_state_state(e)));
+        if (wiped_is_wait(e)) {
+            ADD(BAD, "%s has lost its disk, and waits for %s", name, peer);
+        } else {
+            ADD(PLAIN, "%s %s", name, mds_words(event_mds_state_state(e)));
+        }
         break;
     case EVENT_CONFIG_WRITTEN:
         if (!workload_key_is(e->text)) {

@@ -19,4 +19,6 @@ rehome_test(mds USES icm
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c)
 rehome_test(mds_epochs USES icm
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c)
+rehome_test(mds_lost_disk USES icm
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c)
 rehome_test(router USES icm)

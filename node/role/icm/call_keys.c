@@ -4,6 +4,10 @@
 
 #define DAY_US INT64_C(86400000000)
 
+/* Where the keys may go on after a lost disk, in leaps. The last place leaves them below 2^31. */
+#define FIRST_PLACE 25u
+#define PLACES      75u
+
 static uint32_t day_of(const struct call_keys *k, struct instant now)
 {
     int64_t wall_us = now.us + k->wall_offset_us;
@@ -130,6 +134,17 @@ void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end)
         k->next = end;
         k->durable = end;
     }
+}
+
+void call_keys_leap(struct call_keys *k, struct instant now, int64_t wall_us,
+                    struct incarnation starts)
+{
+    ASSERT(k->ticket == 0);
+    set_day(k, now, wall_us);
+
+    const uint32_t place = FIRST_PLACE + (uint32_t)(starts.v % PLACES);
+    const uint32_t known = call_keys_bound(k).key;
+    call_keys_restore(k, k->day, max(known + CALL_KEYS_LEAP, place * CALL_KEYS_LEAP));
 }
 
 void call_keys_stored(struct call_keys *k, uint64_t ticket)

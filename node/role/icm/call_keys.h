@@ -17,6 +17,7 @@
 #define CALL_KEYS_FIRST 200u
 #define CALL_KEYS_RANGE 1000u
 #define CALL_KEYS_ALONE 1000000u
+#define CALL_KEYS_LEAP  (20 * CALL_KEYS_ALONE)
 
 struct call_keys {
     const struct world *world;
@@ -44,6 +45,11 @@ void call_keys_go_on_alone(struct call_keys *k, enum side side);
 void call_keys_note_issued(struct call_keys *k, uint32_t day, uint32_t end);
 /* Restore a range stored before this start (route_answer of kind NONE: day, end of the range). */
 void call_keys_restore(struct call_keys *k, uint32_t day, uint32_t end);
+/* Before the first key: skip those that a lost disk may have held on the day of `wall_us`. The keys
+ * go on far above the usual ones, at a place that depends on the side's `starts`, and at least
+ * CALL_KEYS_LEAP beyond those that it knows of. */
+void call_keys_leap(struct call_keys *k, struct instant now, int64_t wall_us,
+                    struct incarnation starts);
 /* What the disk must hold: the end of all keys that either side may have issued, or is storing. The
  * store keeps only the last range, so each must cover those before it. */
 struct msg_route_answer call_keys_bound(const struct call_keys *k);

@@ -76,6 +76,20 @@ void grants_restore(struct grants *g, const struct msg_pg_grant *grant)
     p->active = p->sides[index_of((enum side)grant->side)];
 }
 
+void grants_leap(struct grants *g, struct incarnation starts, bool met)
+{
+    const uint32_t by_starts = (uint32_t)min(starts.v * GRANTS_LEAP, (uint64_t)EPOCH_MAX / 2);
+
+    for (uint32_t i = 0; i < g->pairs_n; i++) {
+        struct grants_pair *p = &VALID_AT(g->pairs, i);
+        const uint32_t known = max(p->begun, p->highest);
+        p->begun = known + GRANTS_LEAP;
+        if (!met || known == 0) {
+            p->begun = max(p->begun, by_starts);
+        }
+    }
+}
+
 void grants_begin(struct grants *g)
 {
     for (uint32_t i = 0; i < g->pairs_n; i++) {
@@ -261,7 +275,8 @@ enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
         return ERR_INVALID;
     }
     uint32_t side = side_index(p, peer);
-    if (hello->side != side_at(side) || !epoch_plausible(p->highest, hello->epoch)) {
+    const uint32_t known = max(p->begun, p->highest);
+    if (hello->side != side_at(side) || !epoch_plausible(known, hello->epoch)) {
         return ERR_INVALID;
     }
 
@@ -313,7 +328,6 @@ enum err grants_hello(struct grants *g, struct instant now, struct proc_id peer,
         return ERR_OK;
     }
 
-    uint32_t known = max(p->begun, p->highest);
     uint32_t epoch = agreed && hello->epoch > known ? hello->epoch : known + 1;
     p->pending_is_new = !(agreed && acts);
     uint32_t granted = p->pending_is_new ? own_epoch(g, epoch) : hello->epoch;

@@ -18,6 +18,7 @@
 #include "proto/world.h"
 
 #define GRANTS_PAIRS_MAX PG_SIDES_MAX /* a pair may have one side */
+#define GRANTS_LEAP      500u         /* epochs; a stale side must find two leaps plausible */
 
 /* The weight that a side has reported since its link came up. */
 struct grants_weight {
@@ -57,6 +58,9 @@ void grants_init(struct grants *g, const struct topology *topology, const struct
 void grants_restore(struct grants *g, const struct msg_pg_grant *grant);
 /* Note a grant that the other controller side gave while both sides were alone. */
 void grants_note_issued(struct grants *g, const struct msg_pg_grant *grant);
+/* Skip the epochs that a lost disk may have held: GRANTS_LEAP beyond those of the other side, if
+ * this one has `met` it and it knew any. Else skip that many for each of its `starts`. */
+void grants_leap(struct grants *g, struct incarnation starts, bool met);
 /* Reset the links and pending grants when a controller side starts afresh. */
 void grants_begin(struct grants *g);
 /* The other controller side is lost, and `side` orders the inputs from now on. */

@@ -68,6 +68,9 @@ void majority_test(struct majority *m, const struct msg_mds_status *other)
 
 bool majority_reached(const struct majority *m)
 {
+    if (m->abstains) {
+        return false;
+    }
     return m->side == SIDE_B ? 2 * m->devices > m->devices_all : 2 * m->devices >= m->devices_all;
 }
 

@@ -19,6 +19,7 @@ struct majority {
     bool tested;                   /* the other side answers over the visible network */
     struct msg_mds_status other;   /* its status; valid only if `tested` */
     struct instant not_before;
+    bool abstains; /* it has lost its disk and claims no majority, so that the other may serve */
 };
 
 void majority_init(struct majority *m, const struct topology *topology, enum side side);
@@ -31,7 +32,7 @@ void majority_wait(struct majority *m, struct instant now);
 void majority_met(struct majority *m, struct instant now);
 /* Record the other side's status from the visible network; NULL if it is unreachable. */
 void majority_test(struct majority *m, const struct msg_mds_status *other);
-/* Whether enough PG sides have a path to this side. */
+/* Whether enough PG sides have a path to this side, and it does not abstain. */
 bool majority_reached(const struct majority *m);
 /* Whether this side, paired until now, may continue alone with its present state. */
 bool majority_may_go_on(const struct majority *m, struct instant now);

@@ -1,11 +1,13 @@
 #include "node/role/icm/mds.h"
 
 #include "node/base/timeouts.h"
+#include "node/base/wiped.h"
 #include "node/role/icm/icm_state.h"
 #include "node/role/icm/mds_order.h"
 #include "proto/record.h"
 
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 /* In mesh timeouts: longer than a slow disk needs, and well within live_bound. */
@@ -230,6 +232,80 @@ static void on_peer_lost(struct mds *m)
     mds_order_alone(m);
 }
 
+/* -- A lost disk. -- */
+
+void mds_lose_disk(struct mds *m, struct incarnation starts)
+{
+    ASSERT(starts.v != 0);
+    m->lost_at = starts;
+    m->majority.abstains = is_duplexed(m);
+}
+
+bool mds_awaits_partner(const struct mds *m)
+{
+    return m->majority.abstains;
+}
+
+bool mds_lacks_disk(const struct mds *m)
+{
+    return m->lost_at.v != 0;
+}
+
+static void store_leap(void *context, const struct msg *msg)
+{
+    struct mds *m = context;
+    m->leap_ticket = m->world->store(m->world->context, msg);
+}
+
+/* Even a partner's disk lacks what this side issued while it served alone. */
+static void leap(struct mds *m, bool met)
+{
+    grants_leap(&m->icm.grants, m->lost_at, met);
+    call_keys_leap(&m->icm.router.call_keys, m->now, m->now.us + m->wall_offset_us, m->lost_at);
+    icm_state_durable(&m->icm, m, store_leap);
+}
+
+/* The range of call keys also carries the newest RecoveryKey, in a field that it has no use for.
+ * An older release would reject a new one. */
+static void send_durable(void *context, const struct msg *msg)
+{
+    const struct mds *m = context;
+    struct msg out = *msg;
+    if (out.kind == MSG_ROUTE_ANSWER) {
+        out.route_answer.request = (uint64_t)recovery_newest(&m->recovery);
+    }
+    world_send(m->world, LINK_PRIVATE, m->peer, &out);
+}
+
+static void end_wait(struct mds *m, bool met)
+{
+    leap(m, met);
+    m->majority.abstains = false;
+
+    /* A partner that serves must have the leap in the state that it will send. */
+    if (m->peer_up) {
+        icm_state_durable(&m->icm, m, send_durable);
+    }
+    if (majority_reached(&m->majority)) {
+        send_status(m);
+    }
+}
+
+void mds_release(struct mds *m, struct instant now)
+{
+    ASSERT(mds_awaits_partner(m));
+    m->now = now;
+    end_wait(m, false);
+    settle(m);
+}
+
+static void trace_wait(const struct mds *m)
+{
+    struct event event = {.kind = EVENT_MDS_STATE, .peer = m->peer, .value = m->state};
+    snprintf(event.text, sizeof event.text, WIPED_WAIT_TEXT);
+    world_trace(m->world, &event);
+}
+
 /* -- Time. -- */
 
 int64_t mds_sleep_max_us(const struct mds *m)
@@ -270,6 +346,9 @@ void mds_start(struct mds *m, struct instant now)
 {
     m->now = now;
     if (!is_duplexed(m)) {
+        if (mds_lacks_disk(m)) {
+            leap(m, false);
+        }
         icm_start(&m->icm, now, now.us + m->wall_offset_us);
         return;
     }
@@ -278,6 +357,9 @@ void mds_start(struct mds *m, struct instant now)
     m->beat_at = now;
     majority_wait(&m->majority, now);
     recovery_start(&m->recovery);
+    if (mds_awaits_partner(m)) {
+        trace_wait(m);
+    }
 }
 
 static struct instant icm_due(const struct mds *m)
@@ -337,6 +419,10 @@ static void store_merged(void *context, const struct msg *msg)
 /* A stored grant or key range of the peer, sent when the private link comes up. */
 static void merge_durable(struct mds *m, const struct msg *msg)
 {
+    if (mds_awaits_partner(m) && msg->kind == MSG_ROUTE_ANSWER) {
+        recovery_go_on_after(&m->recovery, (int64_t)msg->route_answer.request);
+    }
+
     if (!serves(m->state)) {
         /* This side may become the enabled one, so it needs the contents of both disks. The
          * message itself may be older than what it would replace in the store. */
@@ -346,12 +432,6 @@ static void merge_durable(struct mds *m, const struct msg *msg)
         /* Do not issue the peer's epochs and keys again. Its status may have come first. */
         icm_note_issued(&m->icm, msg);
     }
-}
-
-static void send_durable(void *context, const struct msg *msg)
-{
-    const struct mds *m = context;
-    world_send(m->world, LINK_PRIVATE, m->peer, msg);
 }
 
 static void receive_state(struct mds *m, const struct msg *msg)
@@ -396,6 +476,11 @@ static void send_state(struct mds *m)
 
 static void take_status(struct mds *m, enum mds_state peer_state)
 {
+    /* The peer has sent what it has stored before its status. */
+    if (mds_awaits_partner(m)) {
+        end_wait(m, true);
+    }
+
     /* A peer that has left the pair acknowledges no more inputs. */
     if (is_enabled(m->state) && is_in_lockstep(m) && !serves(peer_state)) {
         recovery_unpaired(&m->recovery);
@@ -528,6 +613,10 @@ void mds_link_down(struct mds *m, struct instant now, enum link link, struct pro
 
 void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
 {
+    if (m->leap_ticket != 0 && ticket >= m->leap_ticket) {
+        m->lost_at.v = 0;
+    }
+
     if (!is_duplexed(m)) {
         icm_stored(&m->icm, now, ticket);
         return;

@@ -17,6 +17,9 @@
  *
  * A controller with one side skips all this: its router gets each input at once.
  *
+ * A side that has lost its disk does not serve before its partner has told it what was issued. It
+ * then leaps over the epochs and keys that only the lost disk may have known.
+ *
  * Source: docs/development/adr/0015-duplexed-controller.md; docs/development/protocol/mds.md */
 #ifndef NODE_ROLE_ICM_MDS_H
 #define NODE_ROLE_ICM_MDS_H
@@ -82,6 +85,10 @@ struct mds {
     struct recovery recovery;
     bool linked[PROCS_MAX + 1]; /* by process id: the PG side is connected to this side */
 
+    /* After the loss of its disk. */
+    struct incarnation lost_at; /* this start; 0: the disk was kept, or the leap is on it */
+    uint64_t leap_ticket;       /* 0: it has not leapt yet */
+
     /* The pair. */
     bool peer_up, peer_reported;
     enum mds_state peer_state; /* as last reported; ISOLATED_DISABLED before any report */
@@ -121,7 +128,12 @@ void mds_init(struct mds *m, const struct topology *topology, struct proc_id sel
 void mds_wall(struct mds *m, int64_t wall_offset_us);
 /* Restore one message stored before this start. */
 void mds_restore(struct mds *m, const struct msg *msg);
+/* Before mds_start: what was stored is gone, or is an old copy. `starts` must be above that of any
+ * earlier start. */
+void mds_lose_disk(struct mds *m, struct incarnation starts);
 void mds_start(struct mds *m, struct instant now);
+/* Stop waiting for the partner of a side that has lost its disk, on an operator's word. */
+void mds_release(struct mds *m, struct instant now);
 /* A message on CONTROLLER, from a PG side or from the other side over the visible network; or on
  * PRIVATE, from the other side. */
 void mds_message(struct mds *m, struct instant now, enum link link, struct proc_id peer,
@@ -134,6 +146,10 @@ void mds_tick(struct mds *m, struct instant now);
 
 /* The longest safe pause: the peer's timeout for this side, less one heartbeat. */
 int64_t mds_sleep_max_us(const struct mds *m);
+/* Whether the side has lost its disk, and waits for its partner. */
+bool mds_awaits_partner(const struct mds *m);
+/* Whether the next start would need mds_lose_disk again. */
+bool mds_lacks_disk(const struct mds *m);
 /* Whether writes have been waiting for long, and none has completed. */
 bool mds_disk_is_stuck(const struct mds *m);
 /* A checksum of the router's state; it is equal on two sides that applied the same inputs. */

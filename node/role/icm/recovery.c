@@ -4,6 +4,8 @@
 #include "node/role/icm/record_check.h"
 #include "proto/record.h"
 
+#define KEY_MAX (INT64_C(1) << 60) /* no real clock has such a value */
+
 void recovery_init(struct recovery *r, const struct topology *topology, struct proc_id peer,
                    const struct world *world)
 {
@@ -65,9 +67,22 @@ void recovery_start(struct recovery *r)
     store_bounds(r);
 }
 
+int64_t recovery_newest(const struct recovery *r)
+{
+    return max(r->last[0], r->last[1]);
+}
+
+void recovery_go_on_after(struct recovery *r, int64_t newest)
+{
+    if (newest > r->given && newest <= KEY_MAX) {
+        r->given = newest;
+        reserve(r);
+    }
+}
+
 int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us)
 {
-    int64_t after = max(max(r->last[0], r->last[1]), r->given);
+    int64_t after = max(recovery_newest(r), r->given);
     int64_t key = wall_us > after ? wall_us : after + 1;
     bool is_odd = (key & 1) != 0;
     r->given = is_odd == (side == SIDE_B) ? key : key + 1;

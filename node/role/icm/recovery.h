@@ -45,6 +45,11 @@ void recovery_init(struct recovery *r, const struct topology *topology, struct p
 void recovery_restore(struct recovery *r, const struct msg *msg);
 void recovery_start(struct recovery *r);
 
+/* The highest key of either side that this logger has stored. */
+int64_t recovery_newest(const struct recovery *r);
+/* Issue only keys above the other logger's `newest`. A lost disk has taken the reservation. */
+void recovery_go_on_after(struct recovery *r, int64_t newest);
+
 /* A key for a record that is ordered by `side` at `wall_us`. */
 int64_t recovery_key(struct recovery *r, enum side side, int64_t wall_us);
 /* Give a record, which has its key, to the store; returns its ticket. */

@@ -4,6 +4,7 @@
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/wiped.h"
 
 #include <string.h>
 
@@ -24,6 +25,8 @@ static const struct {
     [EXPECTED_SERVICE_NO_ROUTER] = {WORDS("the controller side lacked the device majority")},
     [EXPECTED_SERVICE_NODES_APART] = {WORDS("two serving nodes could not reach each other")},
     [EXPECTED_SERVICE_SIDE_STAYS] = {WORDS("the active PG side kept its other clients")},
+    [EXPECTED_SERVICE_ROUTER_WAITS] = {WORDS(
+        "a controller side had lost its disk, and waited for its partner")},
 };
 #undef WORDS
 
@@ -98,6 +101,17 @@ static bool routes_alone(const struct history *h, struct proc_id side, int64_t a
 {
     const struct event *e = last_by(h, EVENT_MDS_STATE, side, at);
     return e != NULL && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED;
+}
+
+static bool awaits_partner(const struct history *h, struct proc_id side, int64_t at)
+{
+    const struct event *e = last_by(h, EVENT_MDS_STATE, side, at);
+    if (e == NULL || !wiped_is_wait(e)) {
+        return false;
+    }
+
+    const struct event *start = last_by(h, EVENT_PROCESS_START, side, at);
+    return start == NULL || start < e;
 }
 
 bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at)
@@ -277,6 +291,10 @@ static void find_routers(struct expected_service *p)
         if (!has_device_majority(p, side)) {
             continue;
         }
+        if (awaits_partner(p->h, side, p->at)) {
+            p->waiting |= proc_set_of(side);
+            continue;
+        }
         if (routes_alone(p->h, side, p->at)) {
             p->routers = proc_set_of(side); /* the other must not join it */
             return;
@@ -368,7 +386,8 @@ static enum expected_service_obstacle obstacle_to(const struct expected_service 
         return missing_server(p, need);
     }
     if (!could_serve(p, need, p->healthy, p->routers)) {
-        return EXPECTED_SERVICE_NO_ROUTER;
+        return could_serve(p, need, p->healthy, p->waiting) ? EXPECTED_SERVICE_ROUTER_WAITS
+                                                            : EXPECTED_SERVICE_NO_ROUTER;
     }
     if (topology_has_islands(p->h->topology) || could_serve(p, need, p->leased, p->routers)) {
         return EXPECTED_SERVICE_CLEAR;

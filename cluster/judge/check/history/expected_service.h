@@ -19,7 +19,8 @@ enum expected_service_obstacle {
     EXPECTED_SERVICE_LEADER_STAYS,
     EXPECTED_SERVICE_NO_ROUTER,
     EXPECTED_SERVICE_NODES_APART,
-    EXPECTED_SERVICE_SIDE_STAYS
+    EXPECTED_SERVICE_SIDE_STAYS,
+    EXPECTED_SERVICE_ROUTER_WAITS
 };
 
 struct expected_service {
@@ -33,6 +34,7 @@ struct expected_service {
     uint64_t quorate;              /* members that reach a majority whose nodes reach each other */
     uint64_t leased;               /* members that Raft owes a lease */
     uint64_t routers;              /* controller sides that may serve */
+    uint64_t waiting;              /* those that could, but for the loss of their disks */
 };
 
 void expected_service_init(struct expected_service *p, const struct history *h, int64_t at);

@@ -5,7 +5,6 @@
 #include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/expected_service.h"
-#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
@@ -283,11 +282,7 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
         }
     }
     calm_free(&c.calm);
-
-    /* A controller that has lost its disk cannot know which keys it has issued. */
-    if ((outages_wiped(history_ending(h)) & design_kind(h->topology, PROC_ICM)) == 0) {
-        judge_keys(&c);
-    }
+    judge_keys(&c);
 
     const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.wrapups + c.shared;
     const enum verdict verdict = check_verdict(ret, c.right, wrong);

@@ -322,6 +322,33 @@ TEST(test_check_live__controller_side_b_needs_more_than_half_of_the_pg_sides)
     expect_by_design(EXPECTED_SERVICE_NO_ROUTER);
 }
 
+TEST(test_check_live__a_controller_side_without_its_disk_waits_for_its_partner_by_design)
+{
+    begin();
+    const struct proc_id icmb = add_proc(PROC_ICM, SIDE_B);
+    good_run_fault(EVENT_FAULT, icmb, "crash", CUT);
+    turn_away(3);
+    assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+
+    struct event *wait = good_run_event(EVENT_MDS_STATE, GOOD_ICMA, CUT);
+    wait->value = MDS_STATE_ISOLATED_DISABLED;
+    snprintf(wait->text, sizeof wait->text, WIPED_WAIT_TEXT);
+    expect_by_design(EXPECTED_SERVICE_ROUTER_WAITS);
+}
+
+TEST(test_check_live__a_controller_side_without_its_disk_does_not_excuse_its_partner)
+{
+    begin();
+    (void)add_proc(PROC_ICM, SIDE_B);
+    good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", CUT);
+    turn_away(3);
+
+    struct event *wait = good_run_event(EVENT_MDS_STATE, GOOD_ICMA, CUT - S);
+    wait->value = MDS_STATE_ISOLATED_DISABLED;
+    snprintf(wait->text, sizeof wait->text, WIPED_WAIT_TEXT);
+    assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+}
+
 TEST(test_check_live__a_side_that_lost_all_desktops_must_hand_over)
 {
     begin();

@@ -4,6 +4,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/event_values.h"
+#include "node/base/wiped.h"
 
 #include "tests/unit/cluster/judge/check/good_icm.h"
 #include "tests/unit/support/good_run.h"
@@ -454,6 +455,31 @@ TEST(test_check_outcomes__a_row_lacks_its_agent_only_if_its_side_came_after_a_fa
 
         assert_int_equal(content_of_row(), late ? VERDICT_PASS : VERDICT_FAIL);
     }
+}
+
+TEST(test_check_outcomes__a_lost_disk_does_not_excuse_a_shared_router_call_key)
+{
+    begin();
+    for (uint32_t i = 0; i < 2; i++) {
+        const struct history_leg *leg = good_run_talk(5001 + i, CALL + i, 15 * S, 30 * S);
+        struct history_row *row = good_run_row(leg, 1 + i, 30 * S);
+        row->router_key = 200;
+        row->call_type = 2; /* routed */
+        row->has_ani = true;
+        snprintf(row->ani, sizeof row->ani, "555000%u", i);
+    }
+    struct event *start = good_run_event(EVENT_PROCESS_START, GOOD_ICMA, 10 * S);
+    snprintf(start->text, sizeof start->text, WIPED_START_TEXT);
+
+    const struct ledger ledger = {.entries = &(struct ledger_entry){0}};
+    struct check_result result = {0};
+    good_run_finish();
+    good.ledger = &ledger;
+    check_content_tcd_4(&good, &result);
+    history_free(&good);
+
+    assert_int_equal(result.verdict, VERDICT_FAIL);
+    assert_non_null(strstr(result.observed, "second caller"));
 }
 
 /* -- AGT-3. -- */

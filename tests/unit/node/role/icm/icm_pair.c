@@ -74,7 +74,7 @@ static void on_send(void *context, enum link link, struct proc_id to, const stru
     struct pair_side *s = context;
 
     if (is_pg(to)) {
-        if (s->mds.linked[to.v]) {
+        if (s->mds.linked[to.v] || !proc_id_some(s->mds.peer)) {
             pg_receives(p, id_of(p, s), to, msg);
         }
         return;
@@ -306,6 +306,12 @@ void pair_start_side(struct pair *p, struct proc_id side)
                 break;
             }
         }
+    }
+
+    s->starts++;
+    if (s->wiped) {
+        mds_lose_disk(&s->mds, (struct incarnation){s->starts});
+        s->wiped = false;
     }
 
     mds_start(&s->mds, p->now);

@@ -32,6 +32,8 @@ struct pair_side {
     struct world world;
     int64_t skew_us;        /* of its wall clock, from its next start on */
     bool alive, holds_disk; /* holds_disk: nothing becomes durable */
+    bool wiped;             /* its next start is told that it has lost its disk */
+    uint64_t starts;
     uint32_t stored_n, durable_n;
     struct pair_packed stored[PAIR_STORED_MAX];
     uint32_t served; /* rows read from its disk for the peer's recovery */
