@@ -2,6 +2,7 @@
 #include "cluster/command/command.h"
 #include "cluster/command/raft_rescue.h"
 #include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/membership.h"
@@ -12,6 +13,7 @@
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -331,6 +333,7 @@ static int change_members(struct view *s, const struct options *o)
     need_change(s, &change);
     tick_catch_interrupts();
     outcome_need(membership_change(s->client, &s->cluster, &change, &s->cluster_status));
+    former_members_forget(&s->cluster, proc_set_of(change.node));
     if (was == MEMBERSHIP_SPARE) {
         outcome_need(break_joined(s->client, &s->cluster, change.node));
     }

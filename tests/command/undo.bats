@@ -86,3 +86,66 @@ on_disk() { folder_of "$1"; }
     "$REHOME" heal
     "$REHOME" faults --json | jq_true '.faults == []'
 }
+
+# A scenario in members.yaml that writes, removes sub2 and adds sub3, and then waits for $1.
+write_members_scenario() {
+    cat >members.yaml <<YAML
+name: members
+number: 0
+title: Writes, and changes of members
+topology: classroom
+backends: [local]
+target: pub
+triggers: [{name: crash, how: crash, text: unused}]
+given: [{step: quorum, within: 20s, text: a quorum}]
+when:
+  - {step: accepted, write: config, within: 20s, text: a setting is accepted}
+  - {step: add, target: sub3, within: 20s, text: sub3 joins}
+  - {step: remove, target: sub2, within: 20s, text: sub2 leaves}
+then: [{step: look_on, within: $1, text: time passes}]
+finally: [{step: quorum, within: 20s, text: a quorum}]
+YAML
+}
+
+voters_are() { [ "$("$REHOME" raft --json | jq -r '[.nodes[] | select(.member == "voter") | .name] | join(" ")')" = "$1" ]; }
+
+kill_members_scenario() {
+    write_members_scenario 2m
+    "$REHOME" scenario run ./members.yaml --here --quiet 3>&- &
+    eventually 60 voters_are "pub sub1 sub3"
+    kill -KILL $!
+    wait $! || [ $? = 137 ]
+}
+
+@test "heal and up bring back the members from before a killed scenario, except one that the user has changed since" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology classroom --quiet
+    kill_members_scenario
+    run -0 "$REHOME" heal
+    [[ "$output" == *"sub2 is a voter again"*"sub3 is a spare again"* ]]
+    voters_are "pub sub1 sub2"
+    eventually 20 registry_is ""
+
+    kill_members_scenario
+    "$REHOME" down --no-report --quiet
+    "$REHOME" up --topology classroom --quiet
+    voters_are "pub sub1 sub2"
+
+    kill_members_scenario
+    "$REHOME" raft demote sub3 --quiet
+    "$REHOME" heal --quiet
+    voters_are "pub sub1 sub2"
+    "$REHOME" raft members | grep "^sub3 *standby"
+}
+
+@test "a scenario that ends leaves no setting, and heal keeps the members that it has chosen" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology classroom --quiet
+    write_members_scenario 100ms
+    "$REHOME" scenario run ./members.yaml --here --quiet || [ $? = 3 ]
+    "$REHOME" raft backup file --quiet
+    jq_true '.settings == {}' file
+
+    "$REHOME" heal --quiet
+    voters_are "pub sub1 sub3"
+}

@@ -1,5 +1,6 @@
 #include "cluster/chaos/runner/scenario_live.h"
 
+#include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/terminal/memory_text.h"
@@ -106,11 +107,8 @@ static int undo(void *context, const struct scenario_fault *f)
 static int change_member(void *context, struct proc_id node, bool joins)
 {
     struct scenario_live *live = context;
-    if (!proc_set_has(live->changed, node)) {
-        live->changed |= proc_set_of(node);
-        live->before =
-            members_with(live->before, node, membership_of(live->client, live->cluster, node));
-    }
+    TRY(former_members_note(live->cluster, node, membership_of(live->client, live->cluster, node)));
+    live->changed |= proc_set_of(node);
 
     const struct membership_change change = {.node = node,
                                              .wanted = joins ? MEMBERSHIP_VOTER : MEMBERSHIP_SPARE,
@@ -192,12 +190,8 @@ int scenario_live_undo_all(struct scenario_live *live)
         }
     }
 
-    PROC_SET_EACH (node, live->changed) {
-        const enum membership was = members_of(live->before, node);
-        if (membership_of(live->client, live->cluster, node) != was &&
-            membership_return(live->client, live->cluster, node, was) != OUTCOME_DONE) {
-            code = OUTCOME_NO;
-        }
+    if (former_members_restore(live->client, live->cluster, live->changed) != OUTCOME_DONE) {
+        code = OUTCOME_NO;
     }
     return code;
 }

@@ -11,10 +11,9 @@ struct scenario_live {
     /* One that cannot start interrupts the steps; may be NULL. */
     const struct companions *companions;
 
-    struct tail *tail;     /* NULL at first */
-    struct faults made;    /* by this run; most are over */
-    uint64_t changed;      /* the nodes whose membership a step has changed */
-    struct members before; /* what those were at first */
+    struct tail *tail;  /* NULL at first */
+    struct faults made; /* by this run; most are over */
+    uint64_t changed;   /* the nodes whose membership a step has changed */
 };
 
 struct scenario_step_ops scenario_live(struct scenario_live *live);

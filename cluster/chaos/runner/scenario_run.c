@@ -11,6 +11,7 @@
 #include "cluster/judge/recording/recording.h"
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/fault/network.h"
@@ -465,6 +466,8 @@ static int play(struct run *r)
     }
     if (code != OUTCOME_DONE || r->phases.unjudged) {
         undo_own_faults(r);
+    } else {
+        former_members_forget(&r->cluster, r->live.changed); /* the scenario has chosen these */
     }
     if (code == OUTCOME_DONE || r->options->here) {
         scenario_workload_await(&r->phases.state);

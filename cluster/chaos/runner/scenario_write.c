@@ -6,8 +6,8 @@
 #include <stdlib.h>
 
 #define ORDER_MS 3000
-#define IN_A_ROW 100 /* writes between two surveys of the cluster */
-#define CONFIG   "note.rehearsal=1"
+#define IN_A_ROW 100               /* writes between two surveys of the cluster */
+#define CONFIG   "note.rehearsal=" /* a deletion, so that no run can leave a setting behind */
 
 /* Build a trial write, which changes nothing for calls. */
 static void fill(struct msg *m, const struct topology *t, const struct scenario_forward *forward,
@@ -43,25 +43,34 @@ bool scenario_write_is_used(const struct scenario *s)
            has_trial(s->then, s->then_count) || has_trial(s->finally, s->finally_count);
 }
 
-/* A node tells a forward only in its answer to the write that replaces it, so a second write puts
- * the forward back. */
-void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
-                         struct scenario_forward *forward)
+/* Both a read and a write are answered with the forward that the node had. */
+static bool learn(struct operator_client *o, struct proc_id node, enum op_verb verb,
+                  struct scenario_forward *forward)
 {
-    if (!proc_id_some(s->leader)) {
-        return;
-    }
-
     struct msg m = {0};
     fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
-    const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
+    m.op_command.verb = verb;
+
+    const struct operator_ask *ask = operator_ask_one(o, node, &m, ORDER_MS);
     if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {
-        return;
+        return false;
     }
 
     forward->unknown = false;
     snprintf(forward->to, sizeof forward->to, "%.*s", NUMBER_LEN - 1, ask->answer.op_done.text);
-    if (forward->to[0] != '\0') {
+    return true;
+}
+
+void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
+                         struct scenario_forward *forward)
+{
+    if (!proc_id_some(s->leader) || learn(o, s->leader, OP_VERB_READ, forward)) {
+        return;
+    }
+
+    /* A leader of release 1.1 has no reads. A write clears the forward, and a second puts it back. */
+    if (learn(o, s->leader, OP_VERB_FORWARD, forward) && forward->to[0] != '\0') {
+        struct msg m = {0};
         fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
         (void)operator_ask_one(o, s->leader, &m, ORDER_MS);
     }

@@ -14,7 +14,7 @@ struct scenario_forward {
 
 /* Whether a step of the scenario may make trial writes of user data. */
 bool scenario_write_is_used(const struct scenario *s);
-/* Find the forward. It stays unknown if no leader takes a write. */
+/* Find the forward. It stays unknown if no leader answers. */
 void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
                          struct scenario_forward *forward);
 

@@ -6,6 +6,7 @@ rehome_library(breaking
         unexpected_exits.c
         fault_log.c
         faults.c
+        former_members.c
         injection.c
         leftovers.c
         narrate.c

@@ -1,6 +1,7 @@
 #include "cluster/lab/breaking/leftovers.h"
 
 #include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/slowdown.h"
@@ -194,7 +195,10 @@ static int undo_all(struct operator_client *o, const struct cluster *c,
     }
 
     TRY(degrade_undo_delay(c));
-    return undo_run(o, c);
+
+    const int members = former_members_restore(o, c, proc_set_all(&c->topology));
+    TRY(undo_run(o, c));
+    return members;
 }
 
 int leftovers_undo(struct operator_client *o, const struct cluster *c,

@@ -1,5 +1,6 @@
 /* leftovers: undoes what a run leaves in a cluster besides its listed faults, if it is killed: the
- * workload and its keys, the lookups, the delay between the nodes, and traffic that is off. */
+ * workload and its keys, the lookups, the delay between the nodes, changes of members, and traffic
+ * that is off. */
 #ifndef CLUSTER_LAB_BREAKING_LEFTOVERS_H
 #define CLUSTER_LAB_BREAKING_LEFTOVERS_H
 

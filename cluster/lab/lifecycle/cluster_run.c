@@ -2,6 +2,7 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/host/backend.h"
@@ -616,7 +617,9 @@ static int start_processes(const struct cluster_run_options *options, struct clu
         TRY(cluster_run_wait_healthy(*ret_operator, c, began_us, options->quiet));
     }
     if (options->wait && inherits) {
-        err_ignore(leftovers_delete_keys(*ret_operator, c) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+        const int members = former_members_restore(*ret_operator, c, proc_set_all(&c->topology));
+        const int keys = leftovers_delete_keys(*ret_operator, c);
+        err_ignore(members == OUTCOME_DONE && keys == OUTCOME_DONE ? ERR_OK : ERR_IO,
                    "it was printed, and the cluster works all the same");
     }
 
