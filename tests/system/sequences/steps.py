@@ -1,0 +1,237 @@
+"""The steps of a sequence. Each does its work in the cluster, and tells the properties what became of it."""
+import time
+from abc import ABC, abstractmethod
+from dataclasses import dataclass
+
+from cluster import Backend, Cluster, Interruption, Result
+from properties import INTERRUPTED, MEMBERSHIPS, OUTAGE_FAILS_S, Properties, has_leader, need, processes_in
+from sites import Site
+
+NEEDS_PRIVILEGES = 77
+ELECTION_S = 2.0
+POLL_S = 0.2
+
+
+class Unplayable(Exception):
+    """This machine cannot start the cluster."""
+
+
+class Step(ABC):
+    @abstractmethod
+    def play(self, cluster: Cluster, properties: Properties) -> None: ...
+
+
+@dataclass
+class Sequence:
+    site: Site
+    backend: Backend
+    steps: list[Step]
+
+
+def type_checked(cluster: Cluster, properties: Properties, words: list[str], interruption: Interruption | None = None) -> Result:
+    result = cluster.type(words, interruption)
+    properties.check_command(result)
+    return result
+
+
+# -- Commands. --
+
+@dataclass
+class Command(Step):
+    """A command that may be refused, and has no effect that the model keeps."""
+    words: list[str]
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        type_checked(cluster, properties, self.words, self.interruption)
+
+
+@dataclass
+class Write(Step):
+    key: str  # a phone's number, or the name of a setting
+    value: str
+    node: str | None = None
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        words = ["forward", self.key, self.value] if self.key.isdigit() else ["config", "set", f"{self.key}={self.value}"]
+        if self.node:
+            words += ["--node", self.node]
+        properties.note_write(self.key, self.value, type_checked(cluster, properties, words, self.interruption))
+
+
+@dataclass
+class ChangeMember(Step):
+    action: str
+    node: str
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        result = cluster.type(["raft", self.action, self.node, "--json"], self.interruption)
+        properties.note_member(self.node, result)
+        properties.check_command(result)
+
+
+@dataclass
+class Backup(Step):
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        result = type_checked(cluster, properties, ["raft", "backup", "registry.json", "--json"], self.interruption)
+        if result.json().get("complete"):
+            properties.check_writes("registry.json")
+
+
+@dataclass
+class Scenario(Step):
+    """Plays a scenario file that breaks things, changes the membership of `node`, and ends by undoing both."""
+    text: str
+    node: str | None
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        cluster.write_file("scenario.yaml", self.text)
+        result = cluster.type(["scenario", "run", "./scenario.yaml", "--here"], self.interruption)
+
+        if result.code < 0 or result.code == INTERRUPTED:
+            properties.scenario_left = True
+        elif self.node:
+            properties.members[self.node] = set(MEMBERSHIPS)  # a step may have timed out, and `add` makes a standby a voter
+
+        # Exit codes 1 and 3 are verdicts, not failures.
+        properties.check_ends_well(result)
+        properties.observe()
+
+
+@dataclass
+class Up(Step):
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        words = ["up", "--topology", "./site.yaml", *cluster.backend.options()]
+        result = type_checked(cluster, properties, words, self.interruption)
+        if result.code == NEEDS_PRIVILEGES:
+            raise Unplayable(result.err)
+
+        if result.signalled_s is not None and result.code != 0:
+            Down(judged=False).play(cluster, properties)
+            result = type_checked(cluster, properties, words)
+        need(result.code == 0, "not healthy", f"`up` exits with {result.code}: {result.err}")
+
+
+@dataclass
+class Down(Step):
+    judged: bool = True
+    interruption: Interruption | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        words = ["down", "--json"] if self.judged else ["down", "--no-report"]
+        before, outage_s = properties.status, properties.outage_s()
+
+        result = cluster.type(words, self.interruption)
+        if result.signalled_s is not None and result.code != 0:
+            properties.check_ends_well(result)
+            result = cluster.type(words)
+        properties.check_command(result)
+
+        need(result.code == 0, "not down", f"`down` exits with {result.code}: {result.err}")
+        if "verdict" in result.json():
+            properties.check_verdict(result.json(), before, outage_s)
+
+
+# -- Waits. --
+
+@dataclass
+class AwaitLeader(Step):
+    """Gives the running nodes the time for an election, which they may be unable or forbidden to win."""
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        until = time.monotonic() + ELECTION_S
+        while properties.status and not has_leader(properties.status) and time.monotonic() < until:
+            time.sleep(POLL_S)
+            properties.observe()
+
+
+@dataclass
+class Linger(Step):
+    """Leaves the cluster as it is, so that calls go on, or an outage grows."""
+    seconds: float
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        until = time.monotonic() + self.seconds
+        while (left := until - time.monotonic()) > 0:
+            time.sleep(min(left, 1))
+            properties.observe()
+
+
+@dataclass
+class OutlastLimit(Step):
+    """If there is an outage, lets it grow until it must fail the run."""
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        while 0 < properties.outage_s() < OUTAGE_FAILS_S:
+            Linger(1).play(cluster, properties)
+
+
+# -- Folders. --
+
+def is_at_rest(properties: Properties, process: str) -> bool:
+    """Whether the process is dead and its disk works. The draw expects that, but a command may have been refused."""
+    status = properties.status
+    if not status:
+        return True
+    has_disk_fault = any(fault["kind"] == "disk" and fault["target"] == process for fault in status["faults"])
+    return processes_in(status)[process]["state"] == "down" and not has_disk_fault
+
+
+@dataclass
+class CopyFolder(Step):
+    process: str
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        if is_at_rest(properties, self.process):
+            cluster.copy_folder(self.process)
+            properties.ran_since_copy[self.process] = False
+
+
+@dataclass
+class LoseDisk(Step):
+    """Deletes the folder. With `old`, puts the copy in its place, if the process has run since that was made."""
+    process: str
+    old: bool
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        if not is_at_rest(properties, self.process):
+            return
+
+        properties.note_disk_loss(self.process)
+        if self.old and properties.ran_since_copy.get(self.process):
+            cluster.put_folder_back(self.process)
+        else:
+            cluster.delete_folder(self.process)
+
+
+# -- The end. --
+
+@dataclass
+class Mend(Step):
+    """Types `heal`, starts every process, and checks all that must hold in a mended cluster."""
+    order: list[list[str]]
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        healed = type_checked(cluster, properties, ["heal"])
+        for names in self.order:
+            type_checked(cluster, properties, ["start", *names])
+        if healed.code != 0:
+            type_checked(cluster, properties, ["heal"])  # a part of its work may have needed those processes
+
+        properties.check_healthy(type_checked(cluster, properties, ["wait", "healthy", "--timeout", "40s"]))
+        properties.check_no_faults(type_checked(cluster, properties, ["faults", "--json"]))
+        AwaitLeader().play(cluster, properties)
+        properties.check_members()
+
+        backup = type_checked(cluster, properties, ["raft", "backup", "registry.json", "--json"])
+        need(backup.json().get("complete"), "not healthy", f"there is no complete backup: {backup.err}")
+        properties.check_writes("registry.json")
+        properties.check_nothing_left("registry.json")
+        properties.check_records()
