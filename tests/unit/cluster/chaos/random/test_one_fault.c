@@ -386,9 +386,14 @@ static void lose_servers(struct run *r)
 
     for (int64_t n = rand_between(&r->rand, 1, 3); n > 0; n--) {
         const struct sim_fault f = draw_loss(r, among);
+        if (one_in(r, 3)) {
+            const struct sim_fault other = draw_fault(r);
+            (void)sim_world_inject(r->world, &other); /* its target may be down already */
+        }
+
         const struct proc_id lost =
             draw_proc(r, among & (f.group | f.others | proc_set_of(f.target)));
-        assert_true(sim_world_inject(r->world, &f));
+        (void)sim_world_inject(r->world, &f);
         run_for(r, rand_between(&r->rand, 1, 2 * S));
 
         left &= ~(proc_set_of(lost) | proc_set_of(f.target));
