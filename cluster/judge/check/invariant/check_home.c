@@ -581,13 +581,21 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
     return false;
 }
 
+/* Whether the fleet started in from..until. Its devices then know nothing of their earlier nodes. */
+static bool has_restarted(const struct history *h, struct proc_id fleet, int64_t from,
+                          int64_t until)
+{
+    const struct event *start = history_next(h, EVENT_PROCESS_START, fleet, history_from(h, from));
+    return start != NULL && start->at.us <= until;
+}
+
 /* Judge each move of device `d` from one node to another. */
 static void judge_moves(const struct history *h, uint32_t d, const struct device_info *info,
                         struct stay *ret)
 {
     struct proc_id at = {0};
     uint32_t epoch = 0;
-    int64_t left = 0;
+    int64_t since = 0, left = 0;
     const struct history_span *span = &h->moves_of[d];
 
     for (uint32_t i = 0; i < span->n; i++) {
@@ -603,7 +611,8 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             history_covers(h, left != 0 ? left : move->at)) {
             bool home = topology_rank(h->topology, info->group, move->node) <
                         topology_rank(h->topology, info->group, at);
-            bool early = home && left == 0 && too_early(h, move->node, move->at);
+            bool early = home && left == 0 && too_early(h, move->node, move->at) &&
+                         !has_restarted(h, info->fleet, since, move->at);
             bool causeless =
                 !home && !had_reason(h, info->fleet, at, left != 0 ? left : move->at, move->at) &&
                 !was_taken(h, (struct device_id){d}, epoch, move->at);
@@ -618,6 +627,7 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
 
         at = move->node;
         epoch = move->epoch;
+        since = move->at;
         left = 0;
     }
 }

@@ -536,7 +536,7 @@ TEST(test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause)
     }
 }
 
-TEST(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over)
+static void go_home_early(void)
 {
     good_run_make();
     for (size_t i = 0; i < good.events_n; i++) {
@@ -545,6 +545,24 @@ TEST(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over)
             good_events[i].at.us = GOOD_RETURN + 1000 * GOOD_MS;
         }
     }
+}
 
+TEST(test_check_home__home_2_catches_a_fallback_before_the_watch_time_is_over)
+{
+    go_home_early();
+    good_run_caught("HOME-2");
+}
+
+TEST(test_check_home__home_2_lets_the_phones_of_a_restarted_fleet_begin_at_home)
+{
+    go_home_early();
+    good_run_event(EVENT_PROCESS_START, GOOD_FLEET, GOOD_RETURN + 900 * GOOD_MS);
+    good_run_finish();
+    assert_int_equal(good_run_judged("HOME-2")->verdict, VERDICT_PASS);
+    history_free(&good);
+
+    /* The phone has registered with its backup since this start. */
+    go_home_early();
+    good_run_event(EVENT_PROCESS_START, GOOD_FLEET, GOOD_FAULT - 1000 * GOOD_MS);
     good_run_caught("HOME-2");
 }
