@@ -2,6 +2,7 @@
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
 
+#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -306,6 +307,23 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
                     (unsigned long long)written);
 }
 
+/* The workload does not wait for a quorum as a step does, so it also asks a node that must refuse. */
+static uint64_t count_untimely(const struct history *h, struct promise_period period)
+{
+    uint64_t n = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind != EVENT_WRITE_REFUSED || !workload_key_is_forward(e->text) ||
+            !promise_period_has(period, e)) {
+            continue;
+        }
+
+        /* A node may refuse what was pending just before it logs the loss of its lease. */
+        n += !expected_service_holds_lease(h, e->proc, e->at.us) ||
+             !expected_service_holds_lease(h, e->proc, e->at.us + TOLERANCE_TRANSIT_US);
+    }
+    return n;
+}
+
 void promise_registry_user_data(const struct history *h, struct check_result *ret)
 {
     struct promise_period away;
@@ -313,8 +331,10 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
         return;
     }
 
-    uint64_t refused = count_refused(h, away, true);
+    const uint64_t untimely = count_untimely(h, away);
+    uint64_t refused = count_refused(h, away, true) - untimely;
     uint64_t written = count_written(h, away, true).all;
+
     check_report(ret, check_verdict(ret, written, refused),
                  "user data written %llu times and refused %llu times without the publisher",
                  (unsigned long long)written, (unsigned long long)refused);

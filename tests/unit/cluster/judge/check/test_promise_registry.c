@@ -423,3 +423,14 @@ TEST(test_promise_registry__the_next_leader_may_commit_what_the_publisher_had_ac
         says("S8-CONFIG", before ? VERDICT_PASS : VERDICT_FAIL, "");
     }
 }
+
+TEST(test_promise_registry__only_a_node_without_a_lease_may_refuse_the_workload)
+{
+    for (int lost = 0; lost <= 1; lost++) {
+        without_publisher();
+        good_run_event(lost ? EVENT_LEASE_LOST : EVENT_LEASE_GOT, GOOD_SUB2, LOST);
+        logs(EVENT_WRITE_REFUSED, GOOD_SUB2, LOST + GOOD_MS, "rehome-trial-1=7", REASON_NO_QUORUM);
+
+        says("S7-USER-DATA", lost ? VERDICT_PASS : VERDICT_FAIL, "");
+    }
+}
