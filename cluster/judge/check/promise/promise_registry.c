@@ -307,7 +307,7 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
                     (unsigned long long)written);
 }
 
-/* The workload does not wait for a quorum as a step does, so it also asks a node that must refuse. */
+/* Unlike a step, the workload waits for no quorum, so it also asks a node that must refuse. */
 static uint64_t count_untimely(const struct history *h, struct promise_period period)
 {
     uint64_t n = 0;
