@@ -54,16 +54,17 @@ static bool was_being_changed(const struct history *h, struct call_id call, int6
 }
 
 /* Whether a party can have asked for that without an event. No node logs a request that comes by
- * CTI, and only the desktops of a fleet log their own. */
+ * CTI, and only the desktops of a fleet log their own. rehome's own clients never ask for it. */
 static bool has_unlogged_keys(const struct history *h, const struct history_leg *leg)
 {
     const bool is_old = !expected_service_has_revision(h, KEYS_LOGGED_SINCE, leg->end_us);
+    const bool real_clients = !h->topology->cti.own_clients.desktops;
     const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
 
     for (uint32_t i = 0; i < row.n; i++) {
         const struct history_leg *party = &h->legs[row.at[i]];
         if (call_id_eq(party->call, leg->call) && agent_id_some(party->agent) &&
-            (is_old || topology_driven(h->topology, party->agent))) {
+            (is_old || (real_clients && topology_driven(h->topology, party->agent)))) {
             return true;
         }
     }

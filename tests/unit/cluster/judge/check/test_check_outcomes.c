@@ -194,7 +194,7 @@ TEST(test_check_outcomes__not_everybody_hangs_up_just_as_the_node_is_lost)
 
 TEST(test_check_outcomes__a_talk_may_drop_if_a_desktop_that_logs_no_keys_is_in_it)
 {
-    enum { OLD_RELEASE, CLIENT, OTHER_CLIENT, OTHER_REASON, CASES };
+    enum { OLD_RELEASE, CLIENT, OTHER_CLIENT, OWN_CLIENT, OTHER_REASON, CASES };
     for (int c = 0; c < CASES; c++) {
         begin();
         (void)talk_ends(1, c == OTHER_REASON ? REASON_NODE_LOST : REASON_DROPPED_IN_SETUP);
@@ -203,6 +203,7 @@ TEST(test_check_outcomes__a_talk_may_drop_if_a_desktop_that_logs_no_keys_is_in_i
         } else {
             good_topology.cti.drives[good_topology.cti.drives_n++] =
                 (struct topology_drive){.first = c == OTHER_CLIENT ? 5002 : 5001, .count = 1};
+            good_topology.cti.own_clients.desktops = c == OWN_CLIENT;
         }
 
         assert_int_equal(judged_by(check_survival_call_3) == VERDICT_FAIL, c >= OTHER_CLIENT);
