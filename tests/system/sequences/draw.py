@@ -23,7 +23,7 @@ name: drawn
 number: 0
 title: Drawn steps
 backends: [local, netns]
-topology: small
+topology: ./site.yaml
 target: {target}
 triggers: [{{name: drawn, how: {how}, text: it fails}}]
 {workload}
