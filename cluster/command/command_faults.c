@@ -216,6 +216,9 @@ int command_heal(const struct options *o, struct view *s)
     if (o->args_n == 0) {
         rest = leftovers_undo(s->client, &s->cluster, &s->cluster_status);
     }
+    if (code != OUTCOME_DONE || rest != OUTCOME_DONE) {
+        fault_progress_undone(&s->cluster, &f);
+    }
     outcome_need(code);
     outcome_need(rest);
 

@@ -452,7 +452,7 @@ static void finish_start(const struct options *o, struct view *s, const char *na
     }
 }
 
-int command_start(const struct options *o, struct view *s)
+static int start_all(const struct options *o, struct view *s)
 {
     static struct started started[OPTIONS_ARGS_MAX];
     const struct targets all = find_targets(o, s);
@@ -483,4 +483,17 @@ int command_start(const struct options *o, struct view *s)
     }
     print_json(o, list);
     return OUTCOME_DONE;
+}
+
+int command_start(const struct options *o, struct view *s)
+{
+    struct faults before;
+    outcome_need(faults_read(&s->cluster, &before));
+
+    const int code = start_all(o, s);
+    if (code != OUTCOME_DONE) {
+        fault_progress_undone(&s->cluster, &before);
+    }
+    faults_free(&before);
+    return code;
 }

@@ -191,6 +191,22 @@ int fault_progress_lost_disks(struct view *s)
     return OUTCOME_DONE;
 }
 
+void fault_progress_undone(const struct cluster *c, const struct faults *before)
+{
+    struct faults now;
+    const bool known = faults_read(c, &now) == OUTCOME_DONE;
+
+    for (uint32_t i = 0; i < before->n && known; i++) {
+        const struct fault *f = &before->at[i];
+        if (faults_find(&now, f->id) == NULL) {
+            char text[FAULTS_TEXT_LEN];
+            faults_text(&c->topology, f, text);
+            outcome_progress("fault %u was still undone: %s", f->id, text);
+        }
+    }
+    faults_free(&now);
+}
+
 bool fault_progress_until(int64_t until_us)
 {
     tick_catch_interrupts();

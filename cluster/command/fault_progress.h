@@ -22,6 +22,8 @@ void fault_progress_lease(struct view *s, struct proc_id id);
 /* After processes were started: say what nodes without their disks still wait for. Returns an exit
  * code, which is an error if no start can end that wait. */
 MUST_CHECK int fault_progress_lost_disks(struct view *s);
+/* After a command has failed: say which faults of `before` it has undone all the same. */
+void fault_progress_undone(const struct cluster *c, const struct faults *before);
 /* Sleep until `until_us`, or until ^C; then it returns false. That ^C is used up, so that the
  * caller can still wait for the undoing of its fault. */
 bool fault_progress_until(int64_t until_us);

@@ -87,6 +87,18 @@ on_disk() { folder_of "$1"; }
     "$REHOME" faults --json | jq_true '.faults == []'
 }
 
+@test "heal and start say which faults they have undone, if they fail" {
+    "$REHOME" up --topology small --quiet
+    "$REHOME" kill pga sub1 --no-wait --quiet
+    rm -r "$(folder_of sub1)/raft"
+    run ! "$REHOME" heal
+    [[ "$output" == *"fault 1 was still undone: kill pga"* ]]
+
+    "$REHOME" kill pgb --no-wait --quiet
+    run ! "$REHOME" start pgb sub1 --quiet
+    [[ "$output" == *"fault 3 was still undone: kill pgb"* ]]
+}
+
 # A scenario in members.yaml that writes, removes sub2 and adds sub3, and then waits for $1.
 write_members_scenario() {
     cat >members.yaml <<YAML

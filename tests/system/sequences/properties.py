@@ -152,7 +152,7 @@ class Properties:
             # Advice may name a process without saying what became of it.
             told = re.sub(r"(?m)^next:.*", "", result.said)
             unsaid = sorted(name for name in self.changes_since(before) if name not in told)
-            need(not unsaid or re.search(r"undo:|undone|brought back", told), "unsaid change",
+            need(not unsaid, "unsaid change",
                  f"`{typed}` exits with {result.code}, and does not say that it changed {', '.join(unsaid)}: {result.err}")
 
     # -- A mended cluster. --
