@@ -94,3 +94,18 @@ lose_icma() {
     keys_rise() { [ "$(sql "SELECT (SELECT min(RouterCallKey) $newer) > (SELECT max(RouterCallKey) $older)")" = 1 ]; }
     eventually 60 keys_rise
 }
+
+# bats test_tags=long
+@test "the records that a side stored alone go with its disk, and the verdict blames the disk" {
+    up "$duplexed"
+    rehome kill icmb --no-wait --quiet
+    more_records
+    more_records
+    rehome kill icma --no-wait --quiet
+    rm -r "$procs/icma"
+    rehome start icma icmb --quiet
+    healthy
+
+    run -1 rehome down --verdict
+    [[ "$output" == *"A disk with call records was lost"* && "$output" != *"report a bug"* ]]
+}

@@ -8,8 +8,10 @@
 #include "cluster/judge/recording/recording.h"
 #include "cluster/judge/recording/time_jumps.h"
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <string.h>
 
@@ -295,17 +297,32 @@ static bool is_invariant(const struct telling *t)
     return is(t, "STATE-SIM") || is(t, "SIP-SIM");
 }
 
+/* Whether a controller side lost its disk after it had served alone. */
+static bool lost_lone_logger(const struct history *h)
+{
+    uint64_t alone = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_MDS_STATE && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED) {
+            alone |= proc_set_of(e->proc);
+        } else if (wiped_is_start(e) && proc_set_has(alone, e->proc)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the check misses call records, and a lost disk may have had their only copies: that of a
- * PG side, or those of all controller sides. */
+ * PG side, those of all controller sides, or that of one which was alone. */
 static bool lost_with_a_disk(const struct telling *t)
 {
     const uint64_t wiped = outages_wiped(t->h);
-    const bool all_loggers = (design_kind(t->h->topology, PROC_ICM) & ~wiped) == 0;
+    const bool a_logger =
+        (design_kind(t->h->topology, PROC_ICM) & ~wiped) == 0 || lost_lone_logger(t->h);
     const bool an_outbox = (design_kind(t->h->topology, PROC_PG) & wiped) != 0;
     if (is(t, "TCD-1")) {
-        return t->j->ledger.by_class[LEDGER_LOST] > 0 && (all_loggers || an_outbox);
+        return t->j->ledger.by_class[LEDGER_LOST] > 0 && (a_logger || an_outbox);
     }
-    return is(t, "TCD-2") && all_loggers;
+    return is(t, "TCD-2") && a_logger;
 }
 
 /* Whether the check depends on the replicated log, which a majority may have lost. */

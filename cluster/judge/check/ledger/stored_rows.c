@@ -91,14 +91,12 @@ static bool is_of_other_pair(const struct history *h, const struct event *stored
            info.kind == DEVICE_KIND_ROUTE_POINT && h->topology->dialled[info.index].pair != pair;
 }
 
-/* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
- * sides write the row of a failure, the one ordered first wins, even long after the other was
- * stored. */
-static bool was_replaced(const struct history *h, const struct place *sorted, size_t n,
-                         const struct event *event)
+/* The logger's row with the key and the leg of a stored record; NULL: it has none. */
+static const struct place *row_of_record(const struct history *h, const struct place *sorted,
+                                         size_t n, struct proc_id logger, const struct event *event)
 {
     const struct history_row wanted = {.key = event_tcd_stored_key(event)};
-    const struct place key = {.row = &wanted, .logger = event->proc.v};
+    const struct place key = {.row = &wanted, .logger = logger.v};
     const struct place *found = bsearch(&key, sorted, n, sizeof sorted[0], by_key);
 
     /* bsearch finds any row of the key; go back to the first. */
@@ -108,12 +106,21 @@ static bool was_replaced(const struct history *h, const struct place *sorted, si
 
     for (; found != NULL && found < sorted + n && by_key(found, &key) == 0; found++) {
         if (is_same_leg(h, event, found->row->call) &&
-            found->recovery_key < event_tcd_stored_recovery_key(event) &&
             !is_of_other_pair(h, event, found->row->pair)) {
-            return true;
+            return found;
         }
     }
-    return false;
+    return NULL;
+}
+
+/* Whether a stored row was replaced by one with the same key and a lower RecoveryKey. If both PG
+ * sides write the row of a failure, the one ordered first wins, even long after the other was
+ * stored. */
+static bool was_replaced(const struct history *h, const struct place *sorted, size_t n,
+                         const struct event *event)
+{
+    const struct place *found = row_of_record(h, sorted, n, event->proc, event);
+    return found != NULL && found->recovery_key < event_tcd_stored_recovery_key(event);
 }
 
 /* The first start of the logger after it lost the disk with this row; NULL: it has kept that. */
@@ -141,6 +148,38 @@ static bool outlived_its_disk(const struct history *h, const struct place *sorte
     PROC_SET_EACH (id, design_kind(h->topology, PROC_ICM)) {
         const struct place key = {NULL, id.v, event_tcd_stored_recovery_key(event)};
         if (bsearch(&key, sorted, n, sizeof sorted[0], by_place) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_one_writer(const struct history *h, const struct event *stored)
+{
+    const struct key_index_row events = key_index_of(&h->index.by_call, stored->call.v);
+    uint64_t writers = 0;
+
+    for (uint32_t i = 0; i < events.n; i++) {
+        const struct event *e = &h->events[events.at[i]];
+        if (e->kind == EVENT_TCD_WRITTEN && call_id_eq(e->call, stored->call) &&
+            event_tcd_written_key(e) == event_tcd_stored_key(stored)) {
+            writers |= proc_set_of(e->proc);
+        }
+    }
+    return members_count(writers) == 1;
+}
+
+/* Whether the row went with its logger's disk before it was acknowledged. Its PG side has then
+ * delivered the record again, which got a new RecoveryKey. */
+static bool was_delivered_again(const struct history *h, const struct place *sorted, size_t n,
+                                const struct event *event)
+{
+    if (loss_after(h, event) == NULL || !has_one_writer(h, event)) {
+        return false;
+    }
+
+    PROC_SET_EACH (logger, design_kind(h->topology, PROC_ICM)) {
+        if (row_of_record(h, sorted, n, logger, event) != NULL) {
             return true;
         }
     }
@@ -177,17 +216,18 @@ static void find_rows(const struct history *h, struct place *places, size_t n,
         return;
     }
 
-    /* With two loggers, a row that was replaced is not missing. */
+    /* With two loggers, a row that was replaced or delivered again is not missing. */
     if (n > 0) {
         qsort(places, n, sizeof places[0], by_key);
     }
     left = 0;
     for (size_t i = 0; i < s->rows_n; i++) {
         const struct stored_row *row = &s->rows[i];
-        if (row->row != NULL || !was_replaced(h, places, n, row->event)) {
-            s->rows[left++] = *row;
-        } else {
+        if (row->row == NULL && (was_replaced(h, places, n, row->event) ||
+                                 was_delivered_again(h, places, n, row->event))) {
             s->gone_n--;
+        } else {
+            s->rows[left++] = *row;
         }
     }
     s->rows_n = left;

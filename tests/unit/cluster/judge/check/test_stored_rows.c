@@ -117,6 +117,30 @@ TEST(test_stored_rows__only_a_logger_that_lost_its_disk_stores_a_row_again_and_n
     release();
 }
 
+TEST(test_stored_rows__a_record_may_be_delivered_again_only_after_a_lost_disk)
+{
+    const struct proc_id sides[] = {GOOD_PGA, GOOD_PGB};
+    for (unsigned lost = 0; lost <= 1; lost++) {
+        for (unsigned writers = 1; writers <= 2; writers++) {
+            good_icm_begin("controller-fails");
+            struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+            store_other_row(leg, leg->call, -5);
+            for (unsigned i = 0; i < writers; i++) {
+                struct event *e = good_run_event(EVENT_TCD_WRITTEN, sides[i], 28500 * GOOD_MS);
+                e->call = leg->call;
+                e->value = good_rows[good.rows_n - 1].key;
+            }
+
+            struct event *start = good_run_event(EVENT_PROCESS_START, GOOD_ICMB, 29500 * GOOD_MS);
+            snprintf(start->text, sizeof start->text, "%s", lost ? WIPED_START_TEXT : "");
+            compare();
+
+            assert_int_equal(stored.gone_n, lost && writers == 1 ? 0 : 1);
+            release();
+        }
+    }
+}
+
 TEST(test_stored_rows__a_row_replaced_by_a_lower_recovery_key_is_not_missing)
 {
     replace_row(5);
