@@ -115,6 +115,22 @@ static void read_pause(struct audit_controller *k, struct instant now)
     }
 }
 
+static void read_state(struct audit_controller *k, const struct event *e, struct instant now)
+{
+    struct audit_mds *s = &k->mds;
+    const enum mds_state state = (enum mds_state)e->value;
+    audit_rule_always(audit_case_of(k->audit, e->proc, state),
+                      state != s->state && has_cause(k, state, now),
+                      "a controller side changes its state without a cause");
+
+    s->slept = s->slept && state != MDS_STATE_ISOLATED_DISABLED;
+    s->outdated = false;
+    s->state = state;
+    if (is_paired(state)) {
+        s->waits_until = now;
+    }
+}
+
 void audit_mds_traced(struct audit_controller *k, const struct event *e)
 {
     struct audit_mds *s = &k->mds;
@@ -137,16 +153,7 @@ void audit_mds_traced(struct audit_controller *k, const struct event *e)
     } else if (e->kind == EVENT_TCD_STORED) {
         s->input = now;
     } else if (e->kind == EVENT_MDS_STATE) {
-        const enum mds_state state = (enum mds_state)e->value;
-        audit_rule_always(audit_case_of(k->audit, e->proc, state),
-                          state != s->state && has_cause(k, state, now),
-                          "a controller side changes its state without a cause");
-        s->slept = s->slept && state != MDS_STATE_ISOLATED_DISABLED;
-        s->outdated = false;
-        s->state = state;
-        if (is_paired(state)) {
-            s->waits_until = now;
-        }
+        read_state(k, e, now);
     }
 }
 
