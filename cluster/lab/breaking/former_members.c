@@ -75,8 +75,9 @@ int former_members_restore(struct operator_client *o, const struct cluster *c, u
     for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
         PROC_SET_EACH (node, nodes) {
             const int one = restore_as(o, c, node, order[i]);
-            if (code == OUTCOME_DONE) {
+            if (one != OUTCOME_DONE) {
                 code = one;
+                nodes &= ~proc_set_of(node); /* a second try would only repeat the error */
             }
         }
     }
