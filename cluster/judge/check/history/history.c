@@ -10,6 +10,7 @@
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -379,6 +380,22 @@ struct members history_members(const struct history *h, int64_t at)
 
 /* Every configuration in the period needs a majority: during a membership change, both the old and
  * the new voters may be needed. */
+/* Whether the node has lost its disk, and no leader has given it a lease since. It cannot vote. */
+static bool is_empty(const struct history *h, struct proc_id node, int64_t at)
+{
+    const size_t end = history_from(h, at + 1);
+    const struct event *lease = history_last(h, EVENT_LEASE_GOT, node, end);
+
+    for (const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
+         start != NULL && (lease == NULL || start > lease);
+         start = history_last(h, EVENT_PROCESS_START, node, (size_t)(start - h->events))) {
+        if (wiped_is_start(start)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool history_majority(const struct history *h, int64_t from, int64_t until)
 {
     const int64_t before = from - h->topology->timers.live_bound.us;
@@ -386,7 +403,8 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
     uint64_t sound = 0;
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
-        if (history_kind(h, node) == PROC_NODE && connectivity_node_sound(h, node, from, until)) {
+        if (history_kind(h, node) == PROC_NODE && connectivity_node_sound(h, node, from, until) &&
+            !is_empty(h, node, from)) {
             sound |= proc_set_of(node);
         }
     }

@@ -1,4 +1,5 @@
 #include "cluster/judge/check/check.h"
+#include "node/base/wiped.h"
 
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -429,4 +430,35 @@ TEST(test_check_registry__reg_1_orders_two_machines_only_beyond_the_clock_error)
         assert_int_equal(good_run_judged("REG-1")->verdict, cases[c].verdict);
         history_free(&good);
     }
+}
+
+/* pub comes back without its disk, and gets no log until the end. */
+static void empty_pub(void)
+{
+    const int64_t at = 50000 * GOOD_MS;
+    good_run_make();
+
+    size_t kept = 0;
+    for (size_t i = 0; i < good.events_n; i++) {
+        if (!proc_id_eq(good_events[i].proc, GOOD_PUB) || good_events[i].at.us < at) {
+            good_events[kept++] = good_events[i];
+        }
+    }
+    good.events_n = kept;
+
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", at);
+    strcpy(good_run_event(EVENT_PROCESS_START, GOOD_PUB, at + GOOD_MS)->text, WIPED_START_TEXT);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "crash", at + 2 * GOOD_MS);
+}
+
+TEST(test_check_registry__reg_1_lets_an_empty_node_wait_only_for_a_majority_of_the_others)
+{
+    empty_pub();
+    good_run_caught("REG-1");
+
+    empty_pub();
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", 49000 * GOOD_MS);
+    good_run_finish();
+    assert_int_equal(good_run_judged("REG-1")->verdict, VERDICT_PASS);
+    history_free(&good);
 }
