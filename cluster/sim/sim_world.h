@@ -35,8 +35,8 @@ void sim_world_free(struct sim_world **world);
 
 /* Start all processes, at random times within 20 ms, and the SIP phones. */
 void sim_world_start(struct sim_world *w);
-/* Make or end one fault now. false: it does not apply now. A process that was healed in this instant
- * first runs for a microsecond. */
+/* Make or end one fault now. false: it does not apply now. A process that was healed in this
+ * instant first runs for a microsecond. */
 bool sim_world_inject(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
 /* Make a node a voter or a spare, in as many steps as that takes. */

@@ -186,7 +186,8 @@ def check_report(run: Recording, verdict: Json, page: str) -> Iterator[str]:
     yield from check_legends(page, verdict["span"]["trimmed"])
 
     texts = [verdict["summary"], *(check[key] for check in verdict["checks"] if "same_as" not in check for key in ("observed", "cases_text"))]
-    texts += [f"</i>{count} {word}</span>" for word, count in verdict["ledger"].items() if word != "calls" and isinstance(count, int) and count]
+    texts += [f"</i>{count} {word}</span>" for word, count in verdict["ledger"].items()
+              if word not in ("calls", "waiting") and isinstance(count, int) and count]
     texts += [f">{verdict['calls']['preserved']} leg", f" media, {verdict['calls']['dropped_in_setup']} w"]
 
     plain = html.unescape(page)

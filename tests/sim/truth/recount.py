@@ -198,6 +198,8 @@ def of_ledger(run: Recording, verdict: Json) -> Allowed:
     said = verdict["ledger"]
     excused = next(check["cases"]["excused"] for check in verdict["checks"] if check["id"] == "TCD-1")
     whole, partial = run.records("Partial = 'N'"), run.records("Partial = 'Y'")
+    unstored = run.one("""SELECT count(*) FROM (SELECT call, device, value FROM event WHERE kind = 'tcd_written'
+                          EXCEPT SELECT call, device, value FROM e WHERE kind = 'tcd_stored')""")
     slack = excused + said["split"] * (2 * len(run.faults) + verdict["stalls"]["count"])
     allowed: Allowed = {key: [sum(leg["class"] == key for leg in said["wrong"])] for key in ("lost", "duplicate", "unexplained")}
     return allowed | {
@@ -206,6 +208,7 @@ def of_ledger(run: Recording, verdict: Json) -> Allowed:
         "truncated": between(partial - slack, partial),
         "split": between(0, (whole + partial - said["ok"] - said["truncated"]) // 2),
         "unseen": between(0, excused),
+        "waiting": between(0, unstored),
     }
 
 

@@ -1,6 +1,6 @@
 /* Properties of all standard checks, over simulated runs: a sound cluster is not accused, an outage
- * that is left in place fails LIVE-1 alone, and a harmless fault excuses nothing. Each run is judged
- * in virtual time, and again with the slack of real clocks.
+ * that is left in place fails LIVE-1 alone, and a harmless fault excuses nothing. Each run is
+ * judged in virtual time, and again with the slack of real clocks.
  *
  * REHOME_ONE_FAULT_SEEDS=A..B plays other seeds. */
 #include "tests/unit/cluster/chaos/random/damage.h"
