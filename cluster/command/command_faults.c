@@ -2,6 +2,7 @@
 #include "cluster/command/command.h"
 #include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/backend.h"
@@ -28,6 +29,9 @@ static json_t *list_json(const struct cluster *c, const struct faults *f)
         long long packets = packets_of(c, &f->at[i]);
         if (packets >= 0) {
             json_object_set_new(json_array_get(list, i), "packets", json_integer(packets));
+        }
+        if (lapses_of(c, f->at[i].id) != 0) {
+            json_object_set_new(json_array_get(list, i), "lapsed", json_true());
         }
     }
     return list;
@@ -61,19 +65,31 @@ static void list_rows(const struct cluster *c, const struct faults *f)
     table_end_or(&table, "nothing is broken on purpose");
 }
 
+static void list_lapses(const struct cluster *c, const struct faults *f)
+{
+    for (uint32_t i = 0; i < f->n; i++) {
+        const uint64_t procs = lapses_of(c, f->at[i].id);
+        if (procs != 0) {
+            char text[LAPSES_TEXT_LEN];
+            printf("%s\n", lapses_text(c, f->at[i].id, procs, text));
+        }
+    }
+}
+
 const struct options_spec command_faults_spec = {
     .examples = "rehome faults", .lacks = OPTIONS_NO_WAIT, .doc = "Lists the active faults."};
 
 int command_faults(const struct options *o, struct view *s)
 {
     struct faults f;
-    break_settle(&s->cluster);
+    break_verify(&s->cluster);
     outcome_need(faults_read(&s->cluster, &f));
 
     if (o->json) {
         table_json(json_pack("{s:i, s:o}", "schema", 1, "faults", list_json(&s->cluster, &f)));
     } else {
         list_rows(&s->cluster, &f);
+        list_lapses(&s->cluster, &f);
     }
     faults_free(&f);
     return OUTCOME_DONE;
@@ -205,6 +221,9 @@ int command_heal(const struct options *o, struct view *s)
     }
 
     int code = heal_all(s, &f);
+    if (code == OUTCOME_DONE && o->args_n == 0) {
+        code = break_reconcile(s->client, &s->cluster);
+    }
     if (code == OUTCOME_DONE) {
         code = fault_progress_lost_disks(s);
     }
@@ -214,7 +233,7 @@ int command_heal(const struct options *o, struct view *s)
 
     int rest = OUTCOME_DONE;
     if (o->args_n == 0) {
-        rest = leftovers_undo(s->client, &s->cluster, &s->cluster_status);
+        rest = leftovers_undo(s->client, &s->cluster);
     }
     if (code != OUTCOME_DONE || rest != OUTCOME_DONE) {
         fault_progress_undone(&s->cluster, &f);

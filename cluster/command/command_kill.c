@@ -457,6 +457,7 @@ static int start_all(const struct options *o, struct view *s)
     static struct started started[OPTIONS_ARGS_MAX];
     const struct targets all = find_targets(o, s);
     const enum service service = read_service();
+    break_verify(&s->cluster); /* also for a process that is up already */
 
     /* Start all before waiting for any, because a node gets its lease only from a quorum. */
     for (uint32_t i = 0; i < all.n; i++) {

@@ -346,7 +346,7 @@ int command_down(const struct options *o, struct view *s)
 
     bool ran = workdir_running(&c->workdir, c->name);
     if (ran && !damaged) {
-        break_settle(c); /* the verdict must include a fault that a killed command left half done */
+        break_verify(c); /* the verdict must know of a fault that is half done, or has lapsed */
     }
     if (!damaged && !destroy) {
         faults_print_lasting(c);

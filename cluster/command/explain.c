@@ -4,6 +4,7 @@
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/judge/check/check.h"
 #include "cluster/judge/figures/tradeoff.h"
+#include "cluster/judge/recording/step_checks.h"
 #include "cluster/judge/recording/time_jumps.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/query/explain_ged188.h"
@@ -57,6 +58,7 @@ static const struct {
     {"class of the ledger", "duplicate", "a row is duplicated; must be zero"},
     {"class of the ledger", "unexplained", "a row that no leg accounts for; must be zero"},
     {"check", CHECK_STEP, "only if a step of the scenario timed out, or could not be done"},
+    {"check", STEP_CHECKS_LAPSE, "a fault was missing on a host, so the run cannot be judged"},
     {"check", CHECK_SKIPPED, "every fault that a scenario file lists was made"},
     {"check", CHECK_CLAIM, "the run of a lesson shows what its last step says"},
     {"check", CHECK_AT_MOST, "a time of the run is no longer than --at-most allows"},

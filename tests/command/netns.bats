@@ -217,6 +217,17 @@ has_lease() {
     [ "$(jq '[.checks[] | select(.verdict == "fail")] | length' <<<"$output")" = 0 ]
 }
 
+@test "a cut whose rules someone else has flushed is set again, and the run does not pass" {
+    "$REHOME" up --topology small --backend netns --quiet
+    "$REHOME" partition "sub1 / rest" --no-wait --quiet
+    within _switch nft flush ruleset
+
+    "$REHOME" faults --json | jq_true '.faults[0].lapsed'
+    [ "$(datagrams sub1 sub2)" = 0 ]
+    "$REHOME" heal --quiet
+    "$REHOME" check --json | jq_true '.verdict == "inconclusive" and .ending.reasons[0].check == "LAPSE"'
+}
+
 # without_family FAMILY: an nft that fails as on a kernel that lacks that family of tables.
 without_family() {
     mkdir -p "$BATS_TEST_TMPDIR/bin"

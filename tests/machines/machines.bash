@@ -2,6 +2,30 @@
 # own sshd, three interfaces (for ssh, visible, private), and a disk. Like a real disk, it keeps only synced data when the
 # power is cut.
 
+# The setup of a test: machines for a small site, powered off, and the array `up` that starts a cluster on them.
+machines_setup() {
+    rehome_find
+    rehome_daemons
+    unshare --net --time true 2>/dev/null || skip "namespaces are for root"
+    command -v nft >/dev/null || skip "nft is not installed"
+    losetup --find >/dev/null 2>&1 || skip "loop devices are for root"
+    [ -x /usr/sbin/sshd ] || skip "openssh-server is not installed"
+    TOPOLOGY="$BATS_TEST_TMPDIR/machines.yaml"
+    sed -e '/^recorders:/,/^$/d' -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
+    printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"
+    REHOME_HOME=$(mktemp -d /tmp/rehome-ssh.XXXXXX) # a short path, because it holds Unix sockets
+    plugs=0
+    machines_make "$TOPOLOGY"
+    up=(up --topology "$TOPOLOGY" --backend ssh --ssh-config "$MACHINES/ssh" --prefix "$MACHINES/there"
+        --power "$MACHINES/power")
+}
+
+machines_teardown() {
+    rehome down --destroy --no-report >/dev/null 2>&1 || true
+    machines_remove
+    rm -rf "${REHOME_HOME:?}"
+}
+
 # machines_make TOPOLOGY: creates a powered-off machine for each process of the topology, and the operator's namespace.
 machines_make() {
     local name host
@@ -101,6 +125,12 @@ machine_off() {
     mount -o loop "$MACHINES/disk/$1.image" "$MACHINES/disk/$1"
 }
 
+# Powers a machine on without `rehome start`.
+machine_back() {
+    machine_on "$1"
+    eventually 10 on "$1" true
+}
+
 # machine_anew NAME: replaces a machine by one that has only the programs.
 machine_anew() {
     machine_off "$1"
@@ -137,6 +167,9 @@ on() {
     shift
     ip netns exec "$SPACE-op" ssh -n -F "$MACHINES/ssh" -o LogLevel=ERROR -o ConnectTimeout=5 "$name" "$@ # by hand"
 }
+
+# there MACHINE COMMAND...: runs a command in the machine's network, without ssh.
+there() { ip netns exec "$SPACE-$1" "${@:2}"; }
 
 # rehome ARGUMENTS...: runs the command in the operator's namespace, which reaches the machines' networks and disks.
 rehome() {

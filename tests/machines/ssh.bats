@@ -5,28 +5,8 @@ bats_require_minimum_version 1.5.0
 load ../command/helper
 load machines
 
-setup() {
-    rehome_find
-    rehome_daemons
-    unshare --net --time true 2>/dev/null || skip "namespaces are for root"
-    command -v nft >/dev/null || skip "nft is not installed"
-    losetup --find >/dev/null 2>&1 || skip "loop devices are for root"
-    [ -x /usr/sbin/sshd ] || skip "openssh-server is not installed"
-    TOPOLOGY="$BATS_TEST_TMPDIR/machines.yaml"
-    sed -e '/^recorders:/,/^$/d' -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
-    printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"
-    REHOME_HOME=$(mktemp -d /tmp/rehome-ssh.XXXXXX) # a short path, because it holds Unix sockets
-    plugs=0
-    machines_make "$TOPOLOGY"
-    up=(up --topology "$TOPOLOGY" --backend ssh --ssh-config "$MACHINES/ssh" --prefix "$MACHINES/there"
-        --power "$MACHINES/power")
-}
-
-teardown() {
-    rehome down --destroy --no-report >/dev/null 2>&1 || true
-    machines_remove
-    rm -rf "${REHOME_HOME:?}"
-}
+setup() { machines_setup; }
+teardown() { machines_teardown; }
 
 nothing_is_left() {
     run processes_of "$MACHINES"
@@ -244,12 +224,6 @@ pid_on() {
     [ "$(grep -c '^.*sub2 *process_start' <<<"$output")" = 3 ]
     rehome down --destroy --quiet --no-report
     nothing_is_left
-}
-
-# Powers a machine on without `rehome start`.
-machine_back() {
-    machine_on "$1"
-    eventually 10 on "$1" true
 }
 
 @test "a machine that is power-cycled from outside rejoins the cluster, and the verdict passes" {

@@ -8,6 +8,7 @@
 #include "cluster/judge/recording/run_clock.h"
 #include "cluster/judge/recording/runfile.h"
 #include "cluster/lab/breaking/break.h"
+#include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/clocks.h"
 #include "cluster/lab/host/disk_loss.h"
@@ -155,6 +156,23 @@ static int fetch_records(const struct cluster *c)
     return backend_fetch(c, true);
 }
 
+/* The steps of the run, with any lapse of its faults. The caller frees the result, which may be
+ * NULL. */
+static json_t *steps_of(const struct cluster *c, const struct runfile_scenario *rehearsal)
+{
+    json_t *steps = json_deep_copy(rehearsal->steps);
+    json_t *lapse = lapses_json(c, rehearsal->from_us);
+    if (lapse == NULL) {
+        return steps;
+    }
+
+    if (steps == NULL) {
+        steps = json_pack("{s:b}", "safety_first", true);
+    }
+    json_object_set_new(steps, "lapse", lapse);
+    return steps;
+}
+
 int judge_record(const struct cluster *c, const char *run_folder,
                  const struct runfile_scenario *rehearsal, int64_t until_us)
 {
@@ -162,10 +180,13 @@ int judge_record(const struct cluster *c, const char *run_folder,
     TRY(fetch_records(c));
 
     json_t *errors = process_logs_errors(c);
+    json_t *steps = steps_of(c, rehearsal);
     struct runfile_scenario with_errors = *rehearsal;
     with_errors.errors = errors;
+    with_errors.steps = steps;
     enum err err = recording_collect(run_folder, c->folder, &c->topology, &with_errors);
     json_decref(errors);
+    json_decref(steps);
 
     if (err == ERR_OK) {
         struct run_clocks *clocks = run_clocks_of(c);
@@ -197,7 +218,7 @@ int64_t judge_until(const struct cluster *c)
         return INT64_MAX;
     }
 
-    break_settle(c); /* log any fault that was injected but has no event yet */
+    break_verify(c); /* log any fault that was injected but has no event yet, or has lapsed */
     int64_t asked_us = tick_now_us();
     tick_sleep_ms(WRITTEN_MS);
     return asked_us;

@@ -58,6 +58,7 @@ rehome_test(row_times USES recording good_run)
 rehome_test(trimmed_head USES recording)
 rehome_test(sip_capture USES recording runtime)
 rehome_test(cluster_status USES recording config PACKAGES cyaml yaml)
+rehome_test(step_checks USES recording)
 rehome_test(time_jumps USES recording good_run)
 
 rehome_test(trimmed USES recording)

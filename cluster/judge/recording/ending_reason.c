@@ -6,6 +6,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/page_time.h"
 #include "cluster/judge/recording/recording.h"
+#include "cluster/judge/recording/step_checks.h"
 #include "cluster/judge/recording/time_jumps.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -422,6 +423,12 @@ static void tell_doubt(struct telling *t)
     if (is(t, CHECK_SKIPPED)) {
         json_text_add(t->text, "The scenario was not played as written: %s.", t->r->observed);
         t->advice = json_text_at(json_object_get(t->j->steps, "skipped"), "advice");
+        return;
+    }
+    if (is(t, STEP_CHECKS_LAPSE)) {
+        json_text_add(t->text, "The run cannot be judged, because %s.", t->r->observed);
+        t->advice = "Keep other programs, such as a firewall's reload, from removing the rules of "
+                    "rehome on the hosts, and repeat the run.";
         return;
     }
     if (is(t, TIME_JUMPS_CHECK) && t->r->blind) {

@@ -110,8 +110,25 @@ static bool decide_by_safety(struct check_result *results, size_t n)
     return any;
 }
 
+/* Add the lapse of a fault, if there was one that counts. Returns whether it was added. */
+static bool add_lapse(const json_t *lapse, struct check_result results[CHECK_RESULTS_MAX],
+                      size_t *n)
+{
+    if (lapse == NULL || *n == CHECK_RESULTS_MAX) {
+        return false;
+    }
+    if (json_is_true(json_object_get(lapse, "if_failed")) &&
+        check_sum_up(results, *n) != VERDICT_FAIL) {
+        return false;
+    }
+
+    results[(*n)++] = result_of(STEP_CHECKS_LAPSE, "The hosts have the faults that are logged",
+                                VERDICT_INCONCLUSIVE, lapse);
+    return true;
+}
+
 /* A step that timed out fails the run. If it timed out before the first fault or was impossible
- * (`unjudged`), the run is inconclusive instead, unless safety was violated. So it is if a fault
+ * (`unjudged`), or a fault has lapsed, the run is inconclusive instead, unless safety was violated. So it is if a fault
  * that is not the run's own (`leftover`) or a standstill of the machine may have caused that,
  * unless a check fails. */
 enum verdict step_checks_add(const struct history *h, const json_t *steps,
@@ -155,8 +172,10 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
         results[(*n)++] = judge_missed(h, json_array_get(missed, i), excused);
     }
 
+    const bool lapsed = add_lapse(json_object_get(steps, "lapse"), results, n);
+
     const enum verdict verdict = check_sum_up(results, *n);
-    if (*n == judges_n || (verdict == VERDICT_FAIL && !unjudged && !excused)) {
+    if (*n == judges_n || (verdict == VERDICT_FAIL && !unjudged && !excused && !lapsed)) {
         return verdict;
     }
     if (json_is_true(json_object_get(steps, "safety_first")) && decide_by_safety(results, *n)) {

@@ -4,6 +4,8 @@
  * It reads the `steps` of struct runfile_scenario, and these further keys of them:
  *
  *     "skipped"     the first fault of a file that was not made: {"observed", "advice"}
+ *     "lapse"       a host did not have the faults that were logged: {"observed", "if_failed"};
+ *                   with "if_failed", it counts only in a run that would fail
  *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
  *     "audit"       the audit, unless it failed: {"id", "title", "observed", "judged"}
  *     "is_lesson"   true: the run does not have to give every required invariant a case
@@ -18,6 +20,8 @@
 #include "cluster/judge/check/check.h"
 
 #include <jansson.h>
+
+#define STEP_CHECKS_LAPSE "LAPSE"
 
 /* Add to the `*n` results, and return the verdict of the run. `steps` may be NULL. */
 enum verdict step_checks_add(const struct history *h, const json_t *steps,

@@ -1,6 +1,7 @@
 rehome_library(breaking
     SOURCES
         break.c
+        break_describe.c
         cut_parts.c
         degrade.c
         unexpected_exits.c
@@ -8,8 +9,10 @@ rehome_library(breaking
         faults.c
         former_members.c
         injection.c
+        lapses.c
         leftovers.c
         narrate.c
+        reconcile.c
         target.c
     USES operator)
 

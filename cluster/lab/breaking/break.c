@@ -3,17 +3,15 @@
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/fault_log.h"
 #include "cluster/lab/breaking/injection.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/privileges.h"
+#include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/lab/operator/status_poll.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
-#include "node/base/ingress.h"
 #include "node/base/proc_set.h"
 
 #include <signal.h>
@@ -26,81 +24,6 @@
 #define SURVEY_MS 1000
 #define POLL_MS   2
 #define ENDING_MS 1000 /* how long a process may outlive the command that signalled it */
-
-/* -- Which faults are possible. -- */
-
-int break_possible(const struct cluster *c, enum service service, enum fault_kind how)
-{
-    if (service != SERVICE_NONE && fault_of_service(how) == FAULT_NONE) {
-        return outcome_error(OUTCOME_USAGE, "leave --service out",
-                             "--how %s breaks a whole process, not a single service",
-                             fault_word(how));
-    }
-
-    const enum fault_place place = fault_row(how)->place;
-    char problem[FAULTS_TEXT_LEN];
-    if (place == FAULT_PLACE_DISKS && !c->disks) {
-        snprintf(problem, sizeof problem,
-                 "%s needs a disk of its own, and this cluster was started without --disks",
-                 fault_word(how));
-        return privileges_advise_restart(c, PRIVILEGES_DISKS, OUTCOME_CONFIG, problem);
-    }
-    if (place == FAULT_PLACE_ROOT && !backend_of(c)->away && geteuid() != 0) {
-        snprintf(problem, sizeof problem, "%s needs a control group", fault_word(how));
-        return privileges_advise_restart(c, PRIVILEGES_CGROUPS, OUTCOME_PRIVILEGES, problem);
-    }
-
-    if (place == FAULT_PLACE_CUTS) {
-        char what[NAME_LEN];
-        snprintf(what, sizeof what, "%s%s", fault_has_parts(how) ? "" : "--how ", fault_word(how));
-        TRY(backend_cuts(c, how, what));
-    }
-    if (how == FAULT_POWER && backend_of(c)->can_power != NULL) {
-        return backend_of(c)->can_power(c);
-    }
-    return OUTCOME_DONE;
-}
-
-const char *break_lacks(const struct topology_proc *p, enum service service, enum fault_kind how)
-{
-    if (service == SERVICE_CALLMANAGER && !p->callmanager) {
-        return "runs no callmanager";
-    }
-    if (service == SERVICE_CTIMANAGER && !p->ctimanager) {
-        return "runs no ctimanager";
-    }
-    if (fault_needs_node(how) && p->kind != PROC_NODE) {
-        return "is not a node, and has no Raft log";
-    }
-    if (fault_row(how)->target == FAULT_TARGET_DISK && !script_has_disk(p)) {
-        return "keeps nothing on a disk";
-    }
-    return NULL;
-}
-
-struct fault break_process(const struct cluster *c, struct proc_id target, enum service service,
-                           enum fault_kind how)
-{
-    struct fault f = {.kind = service != SERVICE_NONE ? fault_of_service(how) : how,
-                      .service = service};
-    snprintf(f.target, sizeof f.target, "%s", topology_name(&c->topology, target));
-    return f;
-}
-
-struct fault break_entry(const struct cluster *c, const char *name)
-{
-    const struct topology_gateway *g = ingress_find(&c->topology, name);
-    ASSERT(g != NULL);
-
-    struct fault f = break_process(c, g->fleet, SERVICE_NONE, FAULT_ENTRY);
-    snprintf(f.entry, sizeof f.entry, "%s", name);
-    return f;
-}
-
-struct fault break_network(const struct cut *cut)
-{
-    return (struct fault){.kind = cut_kind(cut), .cut = *cut};
-}
 
 /* -- Steps common to injecting and undoing. -- */
 
@@ -209,12 +132,6 @@ static void settle_one(struct work *w, struct fault *f, bool logged)
     }
 }
 
-/* A cut may be half installed: replace the network rules with those of the listed cuts. */
-static int settle_cuts(struct work *w, const struct fault *f)
-{
-    return faults_is_cut(f) ? injection_undo(w->client, w->cluster, &w->all, f) : OUTCOME_DONE;
-}
-
 /* Complete or withdraw every half-done fault. If that needs an operator and `w` has none, one is
  * opened in `*ret_own`, which the caller closes. */
 static int settle_all(struct work *w, struct operator_client **ret_own)
@@ -233,7 +150,9 @@ static int settle_all(struct work *w, struct operator_client **ret_own)
             w->client = *ret_own;
         }
         settle_one(w, f, size > f->told);
-        TRY(settle_cuts(w, f));
+        if (reconcile_covers(f)) {
+            TRY(reconcile_fault(w->cluster, &w->all, f)); /* it may be half set */
+        }
         some = true;
     }
 
@@ -252,7 +171,11 @@ static int settle(struct work *w)
         operator_close(&own);
         w->client = NULL;
     }
-    return code;
+    TRY(code);
+
+    err_ignore(reconcile_listed(w->cluster, &w->all) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+               "it was printed, and must not keep a fault from being undone");
+    return OUTCOME_DONE;
 }
 
 static void end(struct work *w)
@@ -276,16 +199,32 @@ static int begin(struct work *w, struct operator_client *o, const struct cluster
     return settle(w);
 }
 
-void break_settle(const struct cluster *c)
+/* Whether a machine that is behind answers again. The lock is not held while the others time out. */
+static bool has_returned(const struct cluster *c)
+{
+    PROC_SET_EACH (id, machines_behind(c)) {
+        struct proc_pid pid;
+        const char *name = topology_name(&c->topology, id);
+        (void)proc_read(c, name, &pid);
+        if (!machines_is_off(c, name) && !machines_is_silent(c, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void settle_if_needed(const struct cluster *c, bool verify)
 {
     struct work w = {.cluster = c, .lock = -1};
-    bool half = false;
+    bool needed = c->up && has_returned(c);
+    bool covered = false;
     (void)faults_read(c, &w.all);
     for (uint32_t i = 0; i < w.all.n; i++) {
-        half = half || w.all.at[i].step != FAULT_ACTIVE;
+        needed = needed || w.all.at[i].step != FAULT_ACTIVE;
+        covered = covered || reconcile_covers(&w.all.at[i]);
     }
 
-    if (half) {
+    if (needed || (verify && covered && workdir_running(&c->workdir, c->name))) {
         /* If the lock is held, the other command is still at work and was not killed. */
         w.lock = faults_try_lock(c);
     }
@@ -300,7 +239,44 @@ void break_settle(const struct cluster *c)
     end(&w);
 }
 
+void break_settle(const struct cluster *c)
+{
+    settle_if_needed(c, false);
+}
+
+void break_verify(const struct cluster *c)
+{
+    settle_if_needed(c, true);
+}
+
+int break_reconcile(struct operator_client *o, const struct cluster *c)
+{
+    struct work w;
+    int code = begin(&w, o, c);
+    if (code == OUTCOME_DONE) {
+        code = reconcile_hosts(c, &w.all, proc_set_all(&c->topology));
+    }
+    end(&w);
+    return code;
+}
+
 /* -- Injecting a fault. -- */
+
+/* Take back a fault whose injection has failed; false: it may be in effect. A failed signal had no
+ * effect, and a setting of the hosts is undone. For the rest, the real state decides. */
+static bool withdraw(struct work *w, struct fault *f)
+{
+    f->step = FAULT_OVER;
+    bool over = halts_process(f) && f->kind != FAULT_POWER;
+    if (reconcile_covers(f)) {
+        over = reconcile_fault(w->cluster, &w->all, f) == OUTCOME_DONE;
+    }
+
+    if (!over && injection_is_active(w->client, w->cluster, f)) {
+        f->step = FAULT_BEGINS;
+    }
+    return f->step == FAULT_OVER;
+}
 
 /* Inject `f`, which is already in the saved list. `*ret` gets a copy with the exact time. */
 static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
@@ -315,16 +291,7 @@ static int inject_listed(struct work *w, struct fault *f, struct fault *ret)
     *ret = *f;
     halt_at("make-done");
 
-    /* A failed signal had no effect. Any other failed injection may have had some: a degradation
-     * is undone, and for the rest the real state decides. */
-
-    bool signal = halts_process(f) && f->kind != FAULT_POWER;
-    bool withdrawn = code != OUTCOME_DONE && faults_degrades(f->kind) &&
-                     fault_leaves_running(f->kind) && degrade_undo(w->cluster, f) == OUTCOME_DONE;
-    if (code != OUTCOME_DONE &&
-        (signal || withdrawn || !injection_is_active(w->client, w->cluster, f))) {
-        f->step = FAULT_OVER;
-        (void)settle_cuts(w, f);
+    if (code != OUTCOME_DONE && withdraw(w, f)) {
         int saved = save(w);
         return saved == OUTCOME_DONE ? code : saved;
     }
@@ -527,7 +494,7 @@ static int end_rot(struct work *w, const char *target)
         struct fault *f = &w->all.at[i];
         if (f->kind == FAULT_ROT && f->step == FAULT_ACTIVE && strcmp(f->target, target) == 0) {
             f->step = FAULT_ENDS;
-            return degrade_undo(w->cluster, f);
+            return degrade_rot(w->cluster, f, false);
         }
     }
     return OUTCOME_DONE;
@@ -650,7 +617,7 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
     TRY(code);
     if (ret->restarted) {
         end_entries(w, name);
-        TRY(degrade_again(w->cluster, &w->all, target));
+        TRY(reconcile_hosts(w->cluster, &w->all, proc_set_of(target)));
     }
     TRY(await_return(w, target, wake));
 

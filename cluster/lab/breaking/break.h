@@ -1,6 +1,6 @@
 /* break: make and undo a fault atomically, despite interruptions and concurrent commands.
  *
- *   1. lock the list of faults; finish the work of any killed command
+ *   1. lock the list of faults; finish the work of any killed command; check the hosts (reconcile.h)
  *   2. save the intent in the list        nothing is done if that fails
  *   3. do it                              (injection.h)
  *   4. log its time for the judges        (fault_log.h)
@@ -46,7 +46,12 @@ MUST_CHECK int break_start(struct operator_client *o, const struct cluster *c,
  * Prints any error. */
 MUST_CHECK int break_joined(struct operator_client *o, const struct cluster *c,
                             struct proc_id node);
-/* Complete or withdraw the half-done work of a killed command; for read-only commands. */
+/* Make every host match the list of faults. Prints any error. */
+MUST_CHECK int break_reconcile(struct operator_client *o, const struct cluster *c);
+/* For read-only commands: complete or withdraw the half-done work of a killed command, and let
+ * machines that answer again catch up. */
 void break_settle(const struct cluster *c);
+/* The same, and also check that the hosts still have the listed faults. */
+void break_verify(const struct cluster *c);
 
 #endif

@@ -1,16 +1,11 @@
 #include "cluster/lab/breaking/degrade.h"
 
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/proc.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/retry_note.h"
-#include "cluster/lab/host/script.h"
-#include "cluster/lab/host/slowdown.h"
 #include "node/base/design.h"
 
-#include <stdlib.h>
 #include <string.h>
-
-#define ENDING_MS 300 /* how long a process may take to exit after a failed write */
+#include <unistd.h>
 
 bool degrade_clashes(const struct fault *a, const struct fault *b)
 {
@@ -47,7 +42,9 @@ static void put_variables(FILE *out, const struct cluster *c, struct proc_id id,
     const struct fault *f = context;
     struct proc_pid pid;
     bool down = proc_read(c, topology_name(&c->topology, id), &pid) == PROC_STATE_DEAD;
-    fprintf(out, "FAULT=%u KIND=%s PID=%d\n", f->id, fault_word(f->kind), down ? 0 : (int)pid.pid);
+    fprintf(out, "FAULT=%u KIND=%s MADE=%d PID=%d\n", f->id, fault_word(f->kind),
+            f->id != 0 && (f->step == FAULT_ACTIVE || f->step == FAULT_ENDS),
+            down ? 0 : (int)pid.pid);
 #define PUT(name, ...) \
     fprintf(out, #name "=%lld\n", (long long)fault_params_value(&f->params, FAULT_PARAMS_##name));
     FAULT_PARAMS_MAP(PUT)
@@ -57,7 +54,7 @@ static void put_variables(FILE *out, const struct cluster *c, struct proc_id id,
     }
 }
 
-static struct script script_of(const struct cluster *c, const struct fault *f, const char *verb)
+struct script degrade_script(const struct cluster *c, const struct fault *f, const char *verb)
 {
     return (struct script){.name =
                                f->kind == FAULT_ROT ? fault_word(f->kind) : faults_command(f->kind),
@@ -68,90 +65,102 @@ static struct script script_of(const struct cluster *c, const struct fault *f, c
                            .context = f};
 }
 
-int degrade_make(const struct cluster *c, const struct fault *f)
+int degrade_rot(const struct cluster *c, const struct fault *f, bool on)
 {
-    struct script on = script_of(c, f, "on");
-    return script_run(c, &on);
+    struct script rot = degrade_script(c, f, on ? "on" : "off");
+    return script_run(c, &rot);
 }
 
-int degrade_undo(const struct cluster *c, const struct fault *f)
-{
-    struct script off = script_of(c, f, "off");
-    int code = script_run(c, &off);
+/* -- The standing delay. -- */
 
-    /* The disk script prints how many writes it refused. After one, the process may be exiting. */
-    if (strtoll(off.said, NULL, 10) > 0) {
-        (void)proc_wait_gone(c, f->target, ENDING_MS * slowdown_of(&c->topology));
+/* The note is "LATENCY JITTER". Releases up to 1.3 wrote "made", which gives no parameters. */
+bool degrade_find_delay(const struct cluster *c, struct fault *ret)
+{
+    char note[NAME_LEN];
+    if (retry_note_read(c, RETRY_NOTE_DELAY, 0, note, sizeof note) != OUTCOME_DONE ||
+        note[0] == '\0') {
+        return false;
     }
-    return code;
+
+    const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
+    *ret = (struct fault){
+        .id = DEGRADE_DELAY_ID, .kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
+
+    char *jitter = strchr(note, ' ');
+    if (jitter != NULL) {
+        *jitter++ = '\0';
+        (void)fault_params_set(&ret->params, FAULT_PARAMS_LATENCY, note);
+        (void)fault_params_set(&ret->params, FAULT_PARAMS_JITTER, jitter);
+    }
+    return true;
 }
 
-int degrade_again(const struct cluster *c, const struct faults *all, struct proc_id id)
+/* Begin or end the noted delay, if there is one. The caller holds the fault lock. */
+static int set_delay(const struct cluster *c, const struct faults *all, enum fault_step step)
 {
-    for (uint32_t i = 0; i < all->n; i++) {
-        const struct fault *f = &all->at[i];
-        struct script on = script_of(c, f, "on");
-        on.at &= UINT64_C(1) << id.v;
-        if (f->step == FAULT_ACTIVE && faults_degrades(f->kind) && fault_leaves_running(f->kind) &&
-            on.at != 0) {
-            TRY(script_run(c, &on));
-        }
+    struct fault delay;
+    if (!degrade_find_delay(c, &delay)) {
+        return OUTCOME_DONE;
+    }
+
+    delay.step = step;
+    TRY(reconcile_fault(c, all, &delay));
+    if (step == FAULT_ENDS) {
+        retry_note_remove(c, RETRY_NOTE_DELAY);
     }
     return OUTCOME_DONE;
 }
 
-int degrade_booted(const struct cluster *c, const struct faults *all, struct proc_id id)
+static int lock_and_set_delay(const struct cluster *c, enum fault_step step)
 {
-    struct fault clock = {.kind = FAULT_CLOCK};
-    snprintf(clock.target, sizeof clock.target, "%s", topology_name(&c->topology, id));
+    int lock = -1;
+    TRY(faults_lock(c, &lock));
 
-    for (uint32_t i = 0; i < all->n; i++) {
-        if (all->at[i].step == FAULT_ACTIVE && degrade_clashes(&clock, &all->at[i])) {
-            return OUTCOME_DONE;
-        }
+    struct faults all;
+    int code = faults_read(c, &all);
+    if (code == OUTCOME_DONE) {
+        code = set_delay(c, &all, step);
     }
-    return backend_of(c)->away ? degrade_undo(c, &clock) : OUTCOME_DONE;
-}
 
-/* No listed fault has the number 0. */
-static struct fault delay_of(const struct cluster *c)
-{
-    const uint64_t nodes = design_kind(&c->topology, PROC_NODE);
-    return (struct fault){.kind = FAULT_SLOW, .cut = {.from = nodes, .to = nodes}};
+    faults_free(&all);
+    close(lock);
+    return code;
 }
 
 int degrade_make_delay(const struct cluster *c, const struct fault_params *params)
 {
-    struct fault f = delay_of(c);
-    f.params = *params;
+    char note[NAME_LEN];
+    snprintf(note, sizeof note, "%s %s", params->of[FAULT_PARAMS_LATENCY],
+             params->of[FAULT_PARAMS_JITTER]);
 
-    TRY(retry_note_write(c, RETRY_NOTE_DELAY, 0, "made"));
-    return degrade_make(c, &f);
+    TRY(retry_note_write(c, RETRY_NOTE_DELAY, 0, note));
+    return lock_and_set_delay(c, FAULT_BEGINS);
 }
 
 int degrade_undo_delay(const struct cluster *c)
 {
     char note[NAME_LEN];
     TRY(retry_note_read(c, RETRY_NOTE_DELAY, 0, note, sizeof note));
-
-    /* The note may outlast a restart on another backend. */
-    if (note[0] != '\0' && backend_of(c)->cut != NULL) {
-        const struct fault f = delay_of(c);
-        TRY(degrade_undo(c, &f));
-    }
-    retry_note_remove(c, RETRY_NOTE_DELAY);
-    return OUTCOME_DONE;
+    return note[0] != '\0' ? lock_and_set_delay(c, FAULT_ENDS) : OUTCOME_DONE;
 }
+
+/* -- The end of a cluster. -- */
 
 void degrade_clear(const struct cluster *c)
 {
-    err_ignore(degrade_undo_delay(c) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was printed");
+    static const struct faults none;
+    err_ignore(set_delay(c, &none, FAULT_ENDS) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was printed");
+    retry_note_remove(c, RETRY_NOTE_DELAY); /* the next `up` must not bring it back */
 
     struct faults all;
     (void)faults_read(c, &all);
     for (uint32_t i = 0; i < all.n; i++) {
-        if (faults_degrades(all.at[i].kind)) {
-            err_ignore(degrade_undo(c, &all.at[i]) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+        struct fault *f = &all.at[i];
+        if (faults_degrades(f->kind)) {
+            f->step = FAULT_ENDS;
+            const int code =
+                f->kind == FAULT_ROT ? degrade_rot(c, f, false) : reconcile_fault(c, &none, f);
+            err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO,
                        "it was printed, and the other faults are still undone");
         }
     }

@@ -1,6 +1,7 @@
 #include "cluster/lab/breaking/injection.h"
 
 #include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
@@ -48,29 +49,6 @@ static int check_reached(const struct cluster *c, const struct fault *f)
                              f->target);
     }
     return OUTCOME_DONE;
-}
-
-/* -- Networks. -- */
-
-/* Install the rules for all cuts that are active or being injected, in place of the old rules. */
-static int cut_as_listed(const struct cluster *c, const struct faults *all)
-{
-    uint32_t n = 0;
-    if (backend_of(c)->cut == NULL) {
-        return OUTCOME_DONE;
-    }
-
-    struct cut *cuts = memory_new(all->n + 1, sizeof *cuts);
-    for (uint32_t i = 0; i < all->n; i++) {
-        const struct fault *f = &all->at[i];
-        if (faults_is_cut(f) && (f->step == FAULT_ACTIVE || f->step == FAULT_BEGINS)) {
-            cuts[n++] = f->cut;
-        }
-    }
-
-    int code = backend_of(c)->cut(c, cuts, n);
-    free(cuts);
-    return code;
 }
 
 /* -- Processes and their services. -- */
@@ -274,7 +252,7 @@ static int rot(const struct cluster *c, struct fault *f)
         return outcome_error(OUTCOME_IO, "rehome status", "%s did not exit", f->target);
     }
 
-    TRY(degrade_make(c, f));
+    TRY(degrade_rot(c, f, true));
     if (!refuses(c, f, patience_ms)) {
         return outcome_error(OUTCOME_TIMEOUT, "rehome heal",
                              "%s did not refuse its damaged log: it is running, or exited for "
@@ -296,16 +274,14 @@ int injection_make(struct operator_client *o, const struct cluster *c, const str
         return send_signal(c, f, SIGSTOP);
     case FAULT_POWER:
         return backend_of(c)->power(c, target_of(c, f), false);
-    case FAULT_UNPLUG:
-        return backend_of(c)->plug(c, target_of(c, f), false);
     case FAULT_SERVICE_CRASH:
         return order_service(o, target_of(c, f), f->service, OP_VERB_SERVICE_CRASH);
     case FAULT_SERVICE_STOP:
         return order_service(o, target_of(c, f), f->service, OP_VERB_SERVICE_STOP);
+    case FAULT_UNPLUG:
     case FAULT_PARTITION:
     case FAULT_ONE_WAY:
     case FAULT_PRIVATE:
-        return cut_as_listed(c, all);
     case FAULT_SLOW:
     case FAULT_DISK_SLOW:
     case FAULT_DISK_STALL:
@@ -315,14 +291,14 @@ int injection_make(struct operator_client *o, const struct cluster *c, const str
     case FAULT_CLOCK:
     case FAULT_STARVE_CPU:
     case FAULT_STARVE_MEMORY:
-        return degrade_make(c, f);
+        return reconcile_fault(c, all, f);
     case FAULT_ROT:
         return rot(c, f);
     case FAULT_REMOVE:
         return membership_leave(o, c, target_of(c, f), false);
     case FAULT_REPLACE:
         TRY(membership_leave(o, c, target_of(c, f), true));
-        return degrade_again(c, all, target_of(c, f)); /* the node was restarted */
+        return reconcile_hosts(c, all, proc_set_of(target_of(c, f))); /* it was restarted */
     case FAULT_ENTRY:
         return order_entry(o, c, f, true);
     case FAULT_NONE:
@@ -336,8 +312,7 @@ int injection_make(struct operator_client *o, const struct cluster *c, const str
 static int revive(const struct cluster *c, const struct faults *all, const struct fault *f)
 {
     struct proc_pid pid;
-    bool stays = faults_has_parts(f) || f->kind == FAULT_CLOCK ||
-                 proc_read(c, f->target, &pid) != PROC_STATE_DEAD;
+    bool stays = f->kind == FAULT_CLOCK || proc_read(c, f->target, &pid) != PROC_STATE_DEAD;
     for (uint32_t i = 0; i < all->n; i++) {
         const struct fault *other = &all->at[i];
         const struct fault_row *row = fault_row(other->kind);
@@ -364,14 +339,31 @@ static int check_running(const struct cluster *c, const struct fault *f, const c
                          state == PROC_STATE_DEAD ? "down" : "hung", in_order_to);
 }
 
+static int undo_degrading(struct operator_client *o, const struct cluster *c,
+                          const struct faults *all, const struct fault *f)
+{
+    const int code = f->kind == FAULT_ROT ? degrade_rot(c, f, false) : reconcile_fault(c, all, f);
+
+    /* A process that gave up on a stalled disk can exit only now. Wait until it answers or has
+     * exited. */
+    struct proc_pid pid;
+    if (o != NULL && proc_read(c, f->target, &pid) == PROC_STATE_ALIVE) {
+        static const struct msg question = {.kind = MSG_OP_STATUS};
+        (void)operator_ask_one(o, target_of(c, f), &question, ORDER_MS);
+    }
+
+    TRY(code);
+    return is_unreached(c, f) ? OUTCOME_DONE : revive(c, all, f);
+}
+
 int injection_undo(struct operator_client *o, const struct cluster *c, const struct faults *all,
                    const struct fault *f)
 {
     const struct backend *b = backend_of(c);
     struct proc_pid pid;
 
-    if (faults_is_cut(f)) {
-        return cut_as_listed(c, all);
+    if (faults_has_parts(f) || f->kind == FAULT_UNPLUG) {
+        return reconcile_fault(c, all, f);
     }
     if (f->kind == FAULT_ENTRY) {
         TRY(order_entry(o, c, f, false));
@@ -385,15 +377,7 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
     }
 
     if (faults_degrades(f->kind)) {
-        int code = degrade_undo(c, f);
-        /* A process that gave up on a stalled disk can exit only now. Wait until it answers or has
-         * exited. */
-        if (o != NULL && !faults_has_parts(f) &&
-            proc_read(c, f->target, &pid) == PROC_STATE_ALIVE) {
-            static const struct msg question = {.kind = MSG_OP_STATUS};
-            (void)operator_ask_one(o, target_of(c, f), &question, ORDER_MS);
-        }
-        return code == OUTCOME_DONE ? revive(c, all, f) : code;
+        return undo_degrading(o, c, all, f);
     }
 
     enum proc_state state = proc_read(c, f->target, &pid);
@@ -404,13 +388,9 @@ int injection_undo(struct operator_client *o, const struct cluster *c, const str
         TRY(check_running(c, f, "start a service"));
         return injection_start_services(o, c, target_of(c, f), f->service);
     }
-    if (f->kind == FAULT_UNPLUG) {
-        return b->plug(c, target_of(c, f), true);
-    }
     if (f->kind == FAULT_POWER) {
         TRY(b->power(c, target_of(c, f), true));
-        TRY(cut_as_listed(c, all)); /* the reboot cleared the machine's network rules */
-        TRY(degrade_booted(c, all, target_of(c, f)));
+        TRY(reconcile_hosts(c, all, proc_set_of(target_of(c, f))));
         return injection_wake(c, target_of(c, f));
     }
     if (f->kind != FAULT_NONE && state == state_after(f->kind)) {

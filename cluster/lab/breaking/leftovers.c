@@ -2,7 +2,6 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/former_members.h"
-#include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
@@ -182,18 +181,8 @@ static int undo_run(struct operator_client *o, const struct cluster *c)
     return call_traffic_set(o, c, true);
 }
 
-static int undo_all(struct operator_client *o, const struct cluster *c,
-                    const struct cluster_status *s)
+static int undo_all(struct operator_client *o, const struct cluster *c)
 {
-    const struct backend *b = backend_of(c);
-    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
-        if (b->away && s->procs[id.v - 1].state != CLUSTER_STATUS_UP && !b->plugged(c, id)) {
-            TRY(b->plug(c, id, true));
-            outcome_progress("%s was still unplugged, and is plugged in",
-                             topology_name(&c->topology, id));
-        }
-    }
-
     TRY(degrade_undo_delay(c));
 
     const int members = former_members_restore(o, c, proc_set_all(&c->topology));
@@ -201,19 +190,18 @@ static int undo_all(struct operator_client *o, const struct cluster *c,
     return members;
 }
 
-int leftovers_undo(struct operator_client *o, const struct cluster *c,
-                   const struct cluster_status *s)
+int leftovers_undo(struct operator_client *o, const struct cluster *c)
 {
     char path[WORKDIR_PATH_MAX];
     workdir_path(c, path, sizeof path, LEFTOVERS_RUN_LOCK);
     const int lock = open(path, O_RDONLY | O_CLOEXEC);
     if (lock < 0) {
-        return undo_all(o, c, s);
+        return undo_all(o, c);
     }
 
     int code = OUTCOME_DONE;
     if (flock(lock, LOCK_EX | LOCK_NB) == 0) {
-        code = undo_all(o, c, s);
+        code = undo_all(o, c);
     }
     close(lock);
     return code;

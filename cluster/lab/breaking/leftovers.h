@@ -12,11 +12,8 @@
 MUST_CHECK int leftovers_expect(const struct cluster *c);
 void leftovers_forget(const struct cluster *c);
 
-/* Undo all of it, and plug in each machine that is unplugged and not up in `s`: release 1.2 took
- * such a fault off the list although its undo had failed. Does nothing while a run lives. Prints
- * any error. */
-MUST_CHECK int leftovers_undo(struct operator_client *o, const struct cluster *c,
-                              const struct cluster_status *s);
+/* Undo all of it. Does nothing while a run lives. Prints any error. */
+MUST_CHECK int leftovers_undo(struct operator_client *o, const struct cluster *c);
 /* Delete the keys of the workload, which must not be at work. Prints any error. */
 MUST_CHECK int leftovers_delete_keys(struct operator_client *o, const struct cluster *c);
 

@@ -365,7 +365,13 @@ enum err network_cut(const struct network *n, const struct cut *cuts, uint32_t c
 
     batch_open(&s);
     cut_drops(s.out, cuts, cuts_n, &networks);
-    TRY(batch_run_nft(n, NETWORK_SWITCH, &s, ret_output));
+    if (batch_run_nft(n, NETWORK_SWITCH, &s, ret_output) != ERR_OK) {
+        /* Someone may have deleted the switch's chain. */
+        batch_open(&s);
+        cut_switch(s.out, n->topology);
+        cut_drops(s.out, cuts, cuts_n, &networks);
+        TRY(batch_run_nft(n, NETWORK_SWITCH, &s, ret_output));
+    }
 
     for (uint16_t v = 1; v <= n->topology->procs_n; v++) {
         batch_open(&s);

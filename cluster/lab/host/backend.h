@@ -38,6 +38,14 @@ struct backend_place {
             &(place).power                                                                      \
     }
 
+/* Some processes whose hosts are to be set, and what was found there. The sets are proc_sets. */
+struct backend_hosts {
+    uint64_t at;
+    bool changed;       /* what they should have has changed, so there is no need to look first */
+    uint64_t unreached; /* result: their machines are off or do not answer, which is no error */
+    uint64_t lacked;    /* result: something was missing there, and is set now */
+};
+
 struct backend {
     const char *word;
     const char *(*topology)(void); /* returns the default topology; may be NULL */
@@ -67,12 +75,14 @@ struct backend {
      * errno. */
     enum err (*enter)(const struct cluster *c, struct proc_id id);
     /* The remaining members are NULL if the backend has no networks that can be cut. */
-    int (*plug)(const struct cluster *c, struct proc_id id, bool in);
+    int (*plug)(const struct cluster *c, bool in, struct backend_hosts *hosts);
     bool (*plugged)(const struct cluster *c, struct proc_id id); /* true if unknown */
     int (*power)(const struct cluster *c, struct proc_id id, bool on);
     int (*can_power)(const struct cluster *c); /* NULL: power can always be cut */
     const char *power_words;                   /* describes what a power cut does */
-    int (*cut)(const struct cluster *c, const struct cut *cuts, uint32_t n);
+    /* Give the hosts their share of these cuts, and of no others. */
+    int (*cut)(const struct cluster *c, const struct cut *cuts, uint32_t n,
+               struct backend_hosts *hosts);
     /* How many packets a cut dropped or refused; -1 if no cut ever had this number, or the count is
      * unknown. */
     int64_t (*counted)(const struct cluster *c, const struct cut *cut);

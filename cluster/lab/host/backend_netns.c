@@ -124,12 +124,24 @@ static enum err enter(const struct cluster *c, struct proc_id id)
     return network_enter(&n, topology_name(&c->topology, id));
 }
 
-static int plug(const struct cluster *c, struct proc_id id, bool in)
+static bool plugged(const struct cluster *c, struct proc_id id)
+{
+    struct network n = network(c);
+    return network_plugged(&n, id);
+}
+
+static int plug(const struct cluster *c, bool in, struct backend_hosts *hosts)
 {
     struct network n = network(c);
     struct subprocess_output output;
-    return report(network_plug(&n, id, in, &output), in ? "put the plugs in" : "pull the plugs out",
-                  &output);
+    PROC_SET_EACH (id, hosts->at) {
+        if (hosts->changed || plugged(c, id) != in) {
+            TRY(report(network_plug(&n, id, in, &output),
+                       in ? "put the plugs in" : "pull the plugs out", &output));
+            hosts->lacked |= proc_set_of(id);
+        }
+    }
+    return OUTCOME_DONE;
 }
 
 /* Power off kills everything in the namespace and discards unsynced writes. The network links stay
@@ -152,17 +164,22 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
     return script_disk(c, proc_set_of(id), "power");
 }
 
-static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
+/* The switch has the rules of all processes, so they are set together. */
+static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n,
+               struct backend_hosts *hosts)
 {
     struct network n = network(c);
     struct subprocess_output output;
-    return report(network_cut(&n, cuts, cuts_n, &output), "cut the network", &output);
-}
+    for (uint32_t i = 0; i < cuts_n && !hosts->changed; i++) {
+        if (network_counted(&n, &cuts[i]) < 0) {
+            hosts->lacked |= cuts[i].from | cuts[i].to;
+        }
+    }
 
-static bool plugged(const struct cluster *c, struct proc_id id)
-{
-    struct network n = network(c);
-    return network_plugged(&n, id);
+    if (!hosts->changed && hosts->lacked == 0) {
+        return OUTCOME_DONE;
+    }
+    return report(network_cut(&n, cuts, cuts_n, &output), "cut the network", &output);
 }
 
 static int64_t counted(const struct cluster *c, const struct cut *one)

@@ -8,7 +8,6 @@
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/shell/subprocess.h"
-#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -20,6 +19,7 @@
 #include <unistd.h>
 
 #define BACK_MS           180000 /* until a machine that has power again can be reached */
+#define PLUG_TABLE        "rehome%u_unplug" /* with the host number of the process */
 #define TRY_MS            1000
 #define POWER_MS          900000            /* the power program may wait for the machine to boot */
 #define TOPOLOGY_VARIABLE "REHOME_TOPOLOGY" /* read by the Vagrantfile */
@@ -92,20 +92,30 @@ static int visit_nothing(const struct cluster *c)
 
 /* -- What can be broken. -- */
 
-static int plug(const struct cluster *c, struct proc_id id, bool in)
+static void put_addresses(FILE *out, const struct cluster *c, struct proc_id id,
+                          const void *context)
 {
-    return script_plug(c, proc_set_of(id), in);
+    (void)context;
+    const uint32_t host = topology_proc_of(&c->topology, id)->host;
+    fprintf(out, "VISIBLE=%s.%u PRIVATE=%s.%u TABLE=" PLUG_TABLE "\n", c->block, host,
+            c->private_block, host, host);
+}
+
+static int plug(const struct cluster *c, bool in, struct backend_hosts *hosts)
+{
+    struct script s = {
+        .name = "unplug", .verb = in ? "off" : "on", .at = hosts->at, .variables = put_addresses};
+    return script_set(c, &s, hosts);
 }
 
 /* A machine that release 1.2 unplugged has no rules, but its interfaces are down. */
 static bool plugged(const struct cluster *c, struct proc_id id)
 {
     const uint32_t host = topology_proc_of(&c->topology, id)->host;
-    struct machines_job job =
-        machines_job(id,
-                     "[ -n \"$(nft list table inet " SCRIPT_PLUG_TABLE ")\" ] ||"
-                     " [ -z \"$(ip -4 -o addr show up to %s.%u/32)\" ]",
-                     host, c->block, host);
+    struct machines_job job = machines_job(id,
+                                           "[ -n \"$(nft list table inet " PLUG_TABLE ")\" ] ||"
+                                           " [ -z \"$(ip -4 -o addr show up to %s.%u/32)\" ]",
+                                           host, c->block, host);
 
     machines_run(c, &job, 1, MACHINES_ASK_MS);
     shell_output_free(&job.output);
@@ -204,61 +214,31 @@ static int power(const struct cluster *c, struct proc_id id, bool on)
     return clocks_measure(c, id, true);
 }
 
-/* If the command runs on a machine of the cluster, a cut could sever the ssh that must heal it. */
-static void spare_ssh(FILE *out, const struct cluster *c, const char *table)
-{
-    fprintf(out,
-            "$(case $SSH_CONNECTION in (%s.* | %s.*) for chain in losses cuts; do"
-            " for end in sport dport; do"
-            " echo insert rule inet %s $chain tcp $end ${SSH_CONNECTION##* } accept;"
-            " done; done ;; esac)\n",
-            c->block, c->private_block, table);
-}
+struct cuts {
+    const struct cut *at;
+    uint32_t n;
+};
 
-/* A script that loads all nftables rules of one machine atomically; the caller frees it. */
-static char *rules(const struct cluster *c, const struct cut *cuts, uint32_t n, struct proc_id id)
+static void put_rules(FILE *out, const struct cluster *c, struct proc_id id, const void *context)
 {
+    const struct cuts *cuts = context;
     const struct cut_networks networks = {&c->topology, {c->block, c->private_block}};
     char table[CUT_PORT_LEN];
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = memory_text(&text, &size);
     cut_table(topology_proc_of(&c->topology, id)->host, table);
 
-    fprintf(out, "nft -f - <<END\n");
-    cut_losses(out, cuts, n, &networks, id);
-    cut_refusals(out, cuts, n, &networks, id);
-    spare_ssh(out, c, table);
-    if (n == 0) {
-        fprintf(out, "delete table inet %s\n", table);
-    }
-    fprintf(out, "END\n");
-    memory_text_end(out);
-    return text;
+    fprintf(out, "VISIBLE=%s PRIVATE=%s TABLE=%s RULES='", c->block, c->private_block, table);
+    cut_losses(out, cuts->at, cuts->n, &networks, id);
+    cut_refusals(out, cuts->at, cuts->n, &networks, id);
+    fputs("'\n", out);
 }
 
-/* Machines without power are skipped. They boot without rules, and the cuts are applied again
- * then. */
-static int cut(const struct cluster *c, const struct cut *cuts, uint32_t cuts_n)
+static int cut(const struct cluster *c, const struct cut *cuts, uint32_t n,
+               struct backend_hosts *hosts)
 {
-    struct machines_job jobs[PROCS_MAX];
-    uint32_t n = 0;
-    int code = OUTCOME_DONE;
-    for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
-        struct proc_id id = {v};
-        if (!machines_is_off(c, topology_name(&c->topology, id))) {
-            jobs[n++] = (struct machines_job){.to = id, .script = rules(c, cuts, cuts_n, id)};
-        }
-    }
-
-    machines_run(c, jobs, n, MACHINES_ASK_MS);
-    for (uint32_t i = 0; i < n; i++) {
-        if (code == OUTCOME_DONE) {
-            code = machines_check(c, &jobs[i], "cut the network");
-        }
-        shell_output_free(&jobs[i].output);
-    }
-    return code;
+    const struct cuts all = {cuts, n};
+    struct script s = {
+        .name = "cut", .verb = "set", .at = hosts->at, .variables = put_rules, .context = &all};
+    return script_set(c, &s, hosts);
 }
 
 static int64_t counted(const struct cluster *c, const struct cut *one)

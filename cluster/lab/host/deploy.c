@@ -1,8 +1,6 @@
 #include "cluster/lab/host/deploy.h"
 
-#include "cluster/lab/fault/cut.h"
 #include "cluster/lab/host/proc_remote.h"
-#include "cluster/lab/host/script.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/proc_set.h"
@@ -144,9 +142,6 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
     if (machines_is_new(c, p->name)) {
         put_fresh_start(out, l, p->name);
     }
-
-    /* The last `down` could not undo the skew of a clock if it did not reach the machine. */
-    fprintf(out, "rm -f '%s/%s/fault.clock'\n", l->state, p->name);
 
     /* The carried state comes first: a node that found only the new topology could not start. */
     workdir_path(c, path, sizeof path, "topology.yaml");
@@ -292,6 +287,30 @@ int deploy_if_missing(const struct cluster *c, struct proc_id id)
     return missing ? deploy(c, proc_set_of(id)) : OUTCOME_DONE;
 }
 
+uint64_t deploy_find_own(const struct cluster *c)
+{
+    struct machines_layout l;
+    if (!machines_layout(c, &l)) {
+        return 0;
+    }
+
+    struct machines_job jobs[PROCS_MAX];
+    uint32_t n = 0;
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        jobs[n++] = machines_job(id, "grep -qsxF -e '%s' '%s/cluster'", l.owner, l.etc);
+    }
+    machines_run(c, jobs, n, MACHINES_ASK_MS);
+
+    uint64_t procs = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        if (jobs[i].err == ERR_OK) {
+            procs |= proc_set_of(jobs[i].to);
+        }
+        shell_output_free(&jobs[i].output);
+    }
+    return procs;
+}
+
 int deploy_find_foreign(const struct cluster *c, uint64_t *ret_procs)
 {
     struct machines_layout l;
@@ -370,15 +389,11 @@ int deploy_carried(const struct cluster *c, struct proc_id node)
     return machines_do(c, job, MACHINES_START_MS, "deploy the carried state", NULL);
 }
 
-/* Files that the processes of one machine share are removed with the last secret key. The job
- * prints nothing on a machine of another cluster. */
+/* Files that the processes of one machine share are removed with the last secret key. */
 static struct machines_job remove_job(const struct cluster *c, const struct machines_layout *l,
                                       struct proc_id id, bool destroy)
 {
     const struct topology_proc *p = topology_proc_of(&c->topology, id);
-    char table[CUT_PORT_LEN];
-    cut_table(p->host, table);
-
     char release[WORKDIR_PATH_MAX + NAME_LEN + 32] = "";
     if (l->units) {
         snprintf(release, sizeof release, "%s/hold --release %s\n", l->programs, p->name);
@@ -386,16 +401,14 @@ static struct machines_job remove_job(const struct cluster *c, const struct mach
 
     return machines_job(id,
                         "if [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ]; then\n"
-                        "nft delete table inet %s 2>/dev/null\n"
-                        "echo ours\n"
                         "%s"
                         "if %s; then d='%s/%s'; rm -rf \"$d\" \"$d.pid\" '%s/keys/%s.cert_secret'\n"
                         "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
                         " rm -rf '%s/topology.yaml' '%s/" RAFT_IMAGE_CARRIED
                         "' '%s/network' '%s/keys' '%s/cluster'; fi\n"
                         "fi",
-                        l->etc, l->owner, table, release, destroy ? "true" : "false", l->state,
-                        p->name, l->etc, p->name, l->etc, l->etc, l->etc, l->etc, l->etc, l->etc);
+                        l->etc, l->owner, release, destroy ? "true" : "false", l->state, p->name,
+                        l->etc, p->name, l->etc, l->etc, l->etc, l->etc, l->etc, l->etc);
 }
 
 int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
@@ -408,24 +421,12 @@ int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
     char unreached[512] = "";
     struct machines_job jobs[PROCS_MAX] = {0};
     uint32_t n = 0;
-    uint64_t ours = 0;
     int code = OUTCOME_DONE;
     PROC_SET_EACH (id, procs) {
         jobs[n++] = remove_job(c, &l, id, destroy);
     }
 
     machines_run(c, jobs, n, MACHINES_START_MS);
-    for (uint32_t i = 0; i < n; i++) {
-        if (jobs[i].err == ERR_OK && jobs[i].output.n > 0) {
-            ours |= proc_set_of(jobs[i].to);
-        }
-    }
-
-    /* A machine that has lost its addresses is reported, but must not keep a cluster up. */
-    if (ours != 0) {
-        err_ignore(script_plug(c, ours, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "it was printed");
-    }
-
     for (uint32_t i = 0; i < n; i++) {
         struct machines_job *job = &jobs[i];
         if (job->err == ERR_INVALID && code == OUTCOME_DONE) {

@@ -9,6 +9,7 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -229,6 +230,32 @@ void machines_set_off(const struct cluster *c, const char *name, bool off)
         err_ignore(workdir_write(path, "", 0), "the next job then finds the machine unreachable");
     } else {
         (void)unlink(path);
+    }
+}
+
+uint64_t machines_behind(const struct cluster *c)
+{
+    uint64_t procs = 0;
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_path(c, path, sizeof path, "ssh/%s.behind", topology_name(&c->topology, id));
+        if (access(path, F_OK) == 0) {
+            procs |= proc_set_of(id);
+        }
+    }
+    return procs;
+}
+
+void machines_set_behind(const struct cluster *c, uint64_t procs, bool behind)
+{
+    PROC_SET_EACH (id, procs) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_path(c, path, sizeof path, "ssh/%s.behind", topology_name(&c->topology, id));
+        if (behind) {
+            err_ignore(workdir_write(path, "", 0), "`heal`, `start` and `up` set it all the same");
+        } else {
+            (void)unlink(path);
+        }
     }
 }
 

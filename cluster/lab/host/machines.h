@@ -4,6 +4,7 @@
  *     clusters/NAME/ssh/config         how each is reached: by the user's own configuration, else
  *                                      at its visible address
  *                       machines.json  the other options of `up`
+ *                       PROCESS.behind its machine has missed a change of the faults
  *                       PROCESS.added  it was added to a kept cluster, and is not deployed yet
  *
  * With a prefix the daemons are in PREFIX/libexec/rehome and are started directly; without one they
@@ -72,6 +73,10 @@ bool machines_is_silent(const struct cluster *c, struct proc_id id);
 /* Whether we cut the machine's power. */
 bool machines_is_off(const struct cluster *c, const char *name);
 void machines_set_off(const struct cluster *c, const char *name, bool off);
+
+/* The processes whose machines have missed a change of the faults, as a proc_set. */
+uint64_t machines_behind(const struct cluster *c);
+void machines_set_behind(const struct cluster *c, uint64_t procs, bool behind);
 
 /* Whether the process is new to a kept cluster, so that any state of that name on its machine is
  * another's. Setting it prints any error. */

@@ -6,9 +6,13 @@
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/terminal/memory_text.h"
+#include "node/base/proc_set.h"
 
 #include <libgen.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define LACKED "@lacked " /* and the number of the process */
 
 static void put_variable(FILE *out, const char *name, const char *value)
 {
@@ -52,12 +56,14 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
 {
     fputs("(set -a; set --\n", out);
     put_place(out, c, topology_proc_of(&c->topology, id));
+    fprintf(out, "LACKED='" LACKED "%u'\n", id.v);
     if (s->variables != NULL) {
         s->variables(out, c, id, s->context);
     }
     if (s->as_owner) {
-        fputs("[ $(id -u) != 0 ] || set -- setpriv --clear-groups $(stat -c '--reuid=%u "
-              "--regid=%g' \"$STATE\")\n",
+        /* The stat of uutils takes a separate format that begins with -- for an option. */
+        fputs("[ $(id -u) != 0 ] || [ ! -e \"$STATE\" ] || set -- setpriv --clear-groups "
+              "$(stat '--format=--reuid=%u --regid=%g' \"$STATE\")\n",
               out);
     }
 
@@ -69,6 +75,21 @@ static void put_script(FILE *out, const struct cluster *c, const struct script *
         putc(byte, out);
     }
     fputs("REHOME-END\n)\n", out);
+}
+
+/* Take the output of some of the processes; `text` may be NULL. */
+static void take_output(struct script *s, const char *text)
+{
+    while (text != NULL && text[0] != '\0') {
+        const size_t length = strcspn(text, "\n");
+        if (strncmp(text, LACKED, strlen(LACKED)) == 0) {
+            const uint16_t v = (uint16_t)strtoul(text + strlen(LACKED), NULL, 10);
+            s->lacked |= proc_set_of((struct proc_id){v});
+        } else if (s->said[0] == '\0') {
+            snprintf(s->said, sizeof s->said, "%.*s", (int)length, text);
+        }
+        text += length + strspn(text + length, "\n");
+    }
 }
 
 /* The scripts outlive a command that is killed, so a lock makes the next command wait for them. */
@@ -92,42 +113,49 @@ static int run_here(const struct cluster *c, struct script *s, FILE *text, const
 
     enum err err = userns_run(argv, NULL, all, &output);
     free(all);
-    snprintf(s->said, sizeof s->said, "%.*s", (int)strcspn(output.text, "\n"), output.text);
+    take_output(s, output.text);
     if (err != ERR_OK) {
         return outcome_error(OUTCOME_IO, "rehome faults", "cannot %s: %s", what, s->said);
     }
     return OUTCOME_DONE;
 }
 
-static int run_there(const struct cluster *c, struct script *s, FILE *text, const char *what)
+/* With `ret_unreached`, a machine that cannot be reached is added there, and is no error. */
+static int run_there(const struct cluster *c, struct script *s, FILE *text, const char *what,
+                     uint64_t *ret_unreached)
 {
     struct machines_job jobs[PROCS_MAX] = {0};
     uint32_t n = 0;
-    int code = OUTCOME_DONE;
-    for (uint16_t v = 1; v <= c->topology.procs_n; v++) {
-        if ((s->at >> v & 1) != 0 && !machines_is_off(c, c->topology.procs[v - 1].name)) {
-            size_t length = 0;
-            FILE *out = memory_text(&jobs[n].script, &length);
-            put_script(out, c, s, (struct proc_id){v}, text);
-            memory_text_end(out);
-            jobs[n++].to.v = v;
-        }
+    PROC_SET_EACH (id, s->at & proc_set_all(&c->topology)) {
+        size_t length = 0;
+        FILE *out = memory_text(&jobs[n].script, &length);
+        put_script(out, c, s, id, text);
+        memory_text_end(out);
+        jobs[n++].to = id;
     }
-
     machines_run(c, jobs, n, MACHINES_START_MS);
-    for (uint32_t i = 0; i < n; i++) {
-        if (code == OUTCOME_DONE) {
-            code = machines_check(c, &jobs[i], what);
+
+    int code = OUTCOME_DONE;
+    for (struct machines_job *job = jobs; job < jobs + n; job++) {
+        const bool answered = job->err == ERR_OK || job->err == ERR_INVALID;
+        if (answered) {
+            take_output(s, job->output.text);
         }
-        (void)shell_first_line(&jobs[i].output, s->said, sizeof s->said);
-        shell_output_free(&jobs[i].output);
+
+        if (!answered && ret_unreached != NULL) {
+            *ret_unreached |= proc_set_of(job->to);
+        } else if (code == OUTCOME_DONE &&
+                   !machines_is_off(c, topology_name(&c->topology, job->to))) {
+            code = machines_check(c, job, what);
+        }
+        shell_output_free(&job->output);
     }
 
     proc_remote_changed();
     return code;
 }
 
-int script_run(const struct cluster *c, struct script *s)
+static int run(const struct cluster *c, struct script *s, uint64_t *ret_unreached)
 {
     char path[BUNDLED_FILES_PATH_MAX], what[2 * NAME_LEN];
     FILE *text = NULL;
@@ -142,12 +170,29 @@ int script_run(const struct cluster *c, struct script *s)
     snprintf(what, sizeof what, "do `%s %s`", s->name, s->verb);
     int code = OUTCOME_DONE;
     if (backend_of(c)->away) {
-        code = run_there(c, s, text, what);
+        code = run_there(c, s, text, what, ret_unreached);
     } else {
         code = run_here(c, s, text, what);
     }
 
     fclose(text);
+    return code;
+}
+
+int script_run(const struct cluster *c, struct script *s)
+{
+    return run(c, s, NULL);
+}
+
+int script_set(const struct cluster *c, struct script *s, struct backend_hosts *hosts)
+{
+    s->at &= hosts->at & ~hosts->unreached;
+    if (s->at == 0) {
+        return OUTCOME_DONE;
+    }
+
+    const int code = run(c, s, &hosts->unreached);
+    hosts->lacked |= s->lacked;
     return code;
 }
 
@@ -168,21 +213,5 @@ int script_disk(const struct cluster *c, uint64_t at, const char *verb)
     if (s.at == 0) {
         return OUTCOME_DONE;
     }
-    return script_run(c, &s);
-}
-
-static void put_addresses(FILE *out, const struct cluster *c, struct proc_id id,
-                          const void *context)
-{
-    (void)context;
-    const uint32_t host = topology_proc_of(&c->topology, id)->host;
-    fprintf(out, "VISIBLE=%s.%u PRIVATE=%s.%u TABLE=" SCRIPT_PLUG_TABLE "\n", c->block, host,
-            c->private_block, host, host);
-}
-
-int script_plug(const struct cluster *c, uint64_t at, bool in)
-{
-    struct script s = {
-        .name = "unplug", .verb = in ? "off" : "on", .at = at, .variables = put_addresses};
     return script_run(c, &s);
 }

@@ -2,11 +2,12 @@
  * machine, which needs no copy of the script.
  *
  * Every script gets STATE (the process's folder), PROGRAMS (the daemons' folder) and, if the
- * process has them, NETNS (its network namespace) and UNIT (its systemd unit). */
+ * process has them, NETNS (its network namespace) and UNIT (its systemd unit). A script that had to
+ * set something which was missing prints the line in LACKED. */
 #ifndef CLUSTER_LAB_HOST_SCRIPT_H
 #define CLUSTER_LAB_HOST_SCRIPT_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/backend.h"
 
 #include <stdio.h>
 
@@ -20,18 +21,17 @@ struct script {
     void (*variables)(FILE *out, const struct cluster *c, struct proc_id id, const void *context);
     const void *context;
     char said[SCRIPT_OUTPUT_LEN]; /* result: the first line of the script's output */
+    uint64_t lacked;              /* result: the processes for which it printed LACKED */
 };
 
 /* Run the script; machines without power are skipped. Prints any error. */
 MUST_CHECK int script_run(const struct cluster *c, struct script *s);
+/* The same for those processes in `s->at` that are among `hosts`, whose results it adds to. */
+MUST_CHECK int script_set(const struct cluster *c, struct script *s, struct backend_hosts *hosts);
 
 /* Whether a process stores data, and so gets its own disk in a cluster with disks. */
 bool script_has_disk(const struct topology_proc *p);
 /* Run `disk VERB` for those processes in `at` that have their own disk. */
 MUST_CHECK int script_disk(const struct cluster *c, uint64_t at, const char *verb);
-
-#define SCRIPT_PLUG_TABLE "rehome%u_unplug" /* with the host number of the process */
-/* Run `unplug off` (`in`) or `unplug on` for these processes, which run on other machines. */
-MUST_CHECK int script_plug(const struct cluster *c, uint64_t at, bool in);
 
 #endif

@@ -2,7 +2,9 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/page_server.h"
 #include "cluster/lab/host/proc.h"
@@ -21,6 +23,15 @@ int cluster_down_disks(const struct cluster *c, const char *verb)
 {
     int code = script_disk(c, UINT64_MAX, verb);
     return backend_of(c)->away ? OUTCOME_DONE : code;
+}
+
+int cluster_down_hosts(const struct cluster *c, bool destroy)
+{
+    if (backend_of(c)->away) {
+        err_ignore(reconcile_clear(c, deploy_find_own(c)) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+                   "it was printed; a machine that has lost its addresses must not keep us up");
+    }
+    return backend_remove_all(c, destroy);
 }
 
 void cluster_down_forget_pids(const struct cluster *c)
@@ -97,7 +108,7 @@ static int take_down(const struct cluster *c, bool destroy)
 
     TRY(cluster_down_disks(c, "unmount"));
     cluster_down_forget_pids(c);
-    TRY(backend_remove_all(c, destroy));
+    TRY(cluster_down_hosts(c, destroy));
     faults_forget(c);
 
     if (destroy) {

@@ -4,7 +4,9 @@
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/breaking/injection.h"
+#include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/breaking/leftovers.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/disk_budget.h"
@@ -431,7 +433,7 @@ static int clear_last_life(const struct cluster *last)
         degrade_clear(last);
         TRY(cluster_down_disks(last, "unmount"));
     }
-    return backend_remove_all(last, false);
+    return cluster_down_hosts(last, false);
 }
 
 static int follow_kept(const struct cluster_run_options *options, const struct cluster *last,
@@ -605,6 +607,7 @@ static int start_processes(const struct cluster_run_options *options, struct clu
         TRY(evict_others(c));
     }
     TRY(backend_of(c)->make(c));
+    TRY(reconcile_clear(c, proc_set_all(&c->topology)));
 
     if (has_local_page_server(options, c)) {
         TRY(page_server_begin_life(c));
@@ -634,6 +637,7 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     cluster_down_forget_pids(c);
     faults_print_lasting(c);
     faults_forget(c);
+    lapses_forget(c);
     stop_time_forget(c);
 
     struct operator_client *o = NULL;

@@ -1,30 +1,10 @@
 #include "cluster/lab/lifecycle/evict.h"
 
-#include "cluster/lab/breaking/break.h"
-#include "cluster/lab/breaking/degrade.h"
+#include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/deploy.h"
 #include "node/base/proc_set.h"
 
 #include <signal.h>
-
-/* The other cluster's list of faults is lost, so undo each that could outlast its process. */
-static int undo_faults(const struct cluster *c, uint64_t procs)
-{
-    struct fault slow = {.kind = FAULT_SLOW,
-                         .cut = {.from = procs, .to = proc_set_all(&c->topology)}};
-    slow.cut.net = CUT_VISIBLE;
-    TRY(degrade_undo(c, &slow));
-    slow.cut.net = CUT_PRIVATE;
-    TRY(degrade_undo(c, &slow));
-
-    PROC_SET_EACH (id, procs) {
-        const struct fault cpu = break_process(c, id, SERVICE_NONE, FAULT_STARVE_CPU);
-        const struct fault memory = break_process(c, id, SERVICE_NONE, FAULT_STARVE_MEMORY);
-        TRY(degrade_undo(c, &cpu));
-        TRY(degrade_undo(c, &memory));
-    }
-    return OUTCOME_DONE;
-}
 
 int evict_others(const struct cluster *c)
 {
@@ -37,7 +17,7 @@ int evict_others(const struct cluster *c)
     PROC_SET_EACH (id, procs) {
         (void)proc_signal(c, topology_name(&c->topology, id), SIGKILL, NULL);
     }
-    TRY(undo_faults(c, procs));
+    TRY(reconcile_clear(c, procs));
     TRY(deploy_take_over(c, procs));
 
     struct machines_layout l;

@@ -1,0 +1,131 @@
+#!/usr/bin/env bats
+# Each ssh host is made to match the list of faults, also if it was off, could not be reached, or lost its rules.
+
+bats_require_minimum_version 1.5.0
+load ../command/helper
+load machines
+
+setup() {
+    machines_setup
+    machines_up
+    up+=(--quiet)
+    rehome "${up[@]}"
+}
+
+teardown() { machines_teardown; }
+
+listed() { rehome faults --json | jq -r '[.faults[].id] | join(" ")'; }
+cuts_on() { there "$1" nft list ruleset | grep -oP 'counter name "cut\K\d+' | sort -u | paste -sd ' '; }
+lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect to device slow\K\d+' | sort -u | paste -sd ' '; }
+
+lose_ssh() {
+    there "$1" nft 'add table inet wall; add chain inet wall c { type filter hook input priority 0; }
+        add rule inet wall c tcp dport 22 reject with tcp reset'
+}
+regain_ssh() { there "$1" nft delete table inet wall; }
+
+@test "while a machine is off, faults are made and healed on the others, and it gets its share when it starts" {
+    rehome partition "sub2 / rest" --no-wait
+    rehome clock icma --skew +3s --no-wait
+    rehome events --kind process_start # fetch the events now: those not yet fetched are lost with the power
+    sync --file-system "$MACHINES/disk/icma"
+    machine_off icma
+
+    run -0 rehome heal
+    [[ "$output" == *"not reached: icma"* ]]
+    [ "$(listed)$(cuts_on pub)" = "" ]
+
+    rehome partition "sub1 / rest" --no-wait
+    rehome slow "icma / pga" --latency 1ms --no-wait
+    [ "$(cuts_on pub), $(lanes_on pga)" = "3, 4" ]
+
+    machine_back icma
+    rehome start icma
+    [ "$(cuts_on icma), $(lanes_on icma)" = "3, 4" ]
+    [ ! -e "$MACHINES/disk/icma/var/lib/rehome/icma/fault.clock" ]
+
+    rehome heal
+    rehome wait healthy --timeout 90s
+    rehome down --verdict
+}
+
+@test "a machine that reboots gets its share back, which is no lapse" {
+    rehome partition "sub2 / rest" --no-wait
+    rehome slow "sub2 / pgb" --latency 1ms --no-wait
+    machine_off sub2
+    machine_back sub2
+
+    rehome start sub2 --no-wait
+    [ "$(cuts_on sub2), $(lanes_on sub2)" = "1, 2" ]
+    rehome faults --json | jq_true 'all(.faults[]; has("lapsed") | not)'
+}
+
+@test "a machine that loses only ssh catches up at the next command, even status" {
+    rehome partition "sub2 / rest" --no-wait
+    rehome slow "sub2 / pub" --latency 1ms --no-wait
+    lose_ssh sub2
+    rehome heal --no-wait
+    [ "$(listed), $(cuts_on sub2), $(lanes_on sub2)" = ", 1, 2" ]
+
+    regain_ssh sub2
+    rehome status || [ $? = 1 ]
+    [ "$(cuts_on sub2)$(lanes_on sub2)" = "" ]
+
+    rehome wait healthy --timeout 90s
+    rehome down --json | jq_true '.verdict != "fail"'
+}
+
+@test "up removes what down could not reach, and leaves the administrator's filters" {
+    there sub2 tc qdisc add dev visible clsact
+    there sub2 tc filter add dev visible egress protocol ip pref 800 u32 match ip dst 192.0.2.1/32 flowid 1:1
+    state() { there sub2 sh -c 'ip -br link; tc qdisc; tc filter show dev visible egress | grep match; nft list tables'; }
+    before=$(state)
+
+    rehome slow "sub2 / pub,sub1" --latency 40ms --no-wait
+    rehome partition "sub2 / pga" --no-wait
+    rehome starve sub2 --cpu 50% --no-wait
+    group=$(tail -n 1 "$MACHINES/disk/sub2/var/lib/rehome/sub2/fault.cpu")
+    rehome kill sub2 --how unplug --no-wait
+    lose_ssh sub2
+    rehome down --no-report
+    regain_ssh sub2
+
+    rehome "${up[@]}"
+    [ "$(state)" = "$before" ]
+    [ ! -e "$group" ]
+}
+
+@test "rules that someone else removes are set again, faults says so, and the run does not pass" {
+    rehome partition "sub2 / rest" --no-wait
+    rehome slow "pga / icma" --latency 1ms --no-wait
+    rehome kill pgb --how unplug --no-wait
+    there pub nft flush ruleset
+    there pgb nft flush table inet rehome22_unplug
+    there pga tc qdisc del dev visible clsact
+
+    run -0 --separate-stderr rehome faults
+    [[ "$output" == *"fault 1 was not in effect"*" at pub"*"fault 2 "*" at pga"*"fault 3 "*" at pgb" ]]
+    [ "$(cuts_on pub), $(lanes_on pga)" = "1, 2" ]
+    there pgb nft list table inet rehome22_unplug | grep drop
+    rehome faults --json | jq_true 'all(.faults[]; .lapsed)'
+
+    rehome heal
+    rehome wait healthy --timeout 90s
+    run -3 rehome down --verdict
+    [[ "$output" == *"LAPSE"*"fault 1 was not in"* ]]
+
+    # The lapse is also found if the next command is heal. The first one belongs to the last run.
+    rehome "${up[@]}"
+    rehome check --json | jq_true 'all(.checks[]; .id != "LAPSE")'
+    rehome partition "sub2 / rest" --no-wait
+    there sub2 nft flush ruleset
+    rehome heal
+    rehome check --json | jq_true '.verdict == "inconclusive" and any(.checks[]; .id == "LAPSE")'
+}
+
+@test "a cut that one machine refuses is taken back on all" {
+    on sub1 "mount --bind /bin/false $(command -v nft)"
+
+    run -74 rehome partition "sub2 / rest" --no-wait
+    [ "$(listed)$(cuts_on pub)$(cuts_on sub2)" = "" ]
+}
