@@ -23,6 +23,7 @@ require_relative "deploy/vagrant/docker"
 require_relative "deploy/vagrant/index_lock"
 require_relative "deploy/vagrant/network"
 require_relative "deploy/vagrant/plan"
+require_relative "deploy/vagrant/ports"
 require_relative "deploy/vagrant/provisioner"
 require_relative "deploy/vagrant/settings"
 
@@ -65,6 +66,7 @@ Vagrant.configure("2") do |config|
           provider.cpus = planned == plan.machines.first ? 2 : 1
           provider.linked_clone = true if name == "virtualbox"
           plan.addresses(planned).each { |address| override.vm.network "private_network", ip: address, netmask: "255.255.255.0" }
+          Rehome::Ports.forward(override) if name == "virtualbox" && planned == plan.desk
           Rehome::Box.configure(name, provider, override, settings)
         end
       end

@@ -6,17 +6,14 @@
 require "digest"
 require "tmpdir"
 require_relative "network"
+require_relative "ports"
 
 module Rehome
   module Docker
     DEPLOY = File.expand_path("..", __dir__)
     BASE_IMAGE = "docker.io/library/debian:13"
 
-    # The ports of the last machine, and the ports of the host that Vagrant tries first for them.
-    PAGE = { guest: 7346, host: 7346 }.freeze
-    REPORTS = { guest: 80, host: 7380 }.freeze
-
-    # The host's ports for ssh, and for any of the above that is in use.
+    # The host's ports for ssh, and for any of ports.rb that is in use.
     FIRST_PORT = 2300
     PORTS_EACH = 10
 
@@ -106,12 +103,7 @@ module Rehome
       first_port = FIRST_PORT + PORTS_EACH * index
       override.vm.usable_port_range = (first_port + 1)..(first_port + PORTS_EACH - 1)
       override.vm.network "forwarded_port", id: "ssh", guest: 22, host: first_port, host_ip: "127.0.0.1", auto_correct: true
-      return unless desk
-
-      # Docker Desktop's containers have no address that the host can reach.
-      { "page" => PAGE, "reports" => REPORTS }.each do |id, ports|
-        override.vm.network "forwarded_port", id: id, host_ip: "127.0.0.1", auto_correct: true, **ports
-      end
+      Ports.forward(override) if desk
     end
 
     def create_args(settings)
@@ -173,12 +165,6 @@ module Rehome
       return unless Dir.glob("*/docker/id", base: machine.data_dir.parent.parent).empty?
 
       (network_names(machine) & machine.provider.driver.list_network_names).each { |name| call(machine, "network", "rm", name) }
-    end
-
-    # HOST:PORT at which the host reaches a port of the container. Vagrant takes another port if the first is in use.
-    def published(machine, ports)
-      binding = machine.provider.driver.inspect_container(machine.id).dig("NetworkSettings", "Ports", "#{ports[:guest]}/tcp", 0)
-      "127.0.0.1:#{binding.fetch("HostPort")}"
     end
 
     # Vagrant handles the machines in parallel threads.

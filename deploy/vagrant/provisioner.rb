@@ -14,6 +14,7 @@ require_relative "clones"
 require_relative "docker"
 require_relative "kit"
 require_relative "network"
+require_relative "ports"
 require_relative "remedies"
 require_relative "reports"
 require_relative "tunnel"
@@ -117,10 +118,7 @@ module Rehome
     # Shell assignments for machine/rehome. They are written at each start, because the user may have set another profile.
     def desk_settings
       values = { "profile" => config.settings["REHOME_PROFILE"] }
-      if Docker.provides?(@machine)
-        values["page_published"] = Docker.published(@machine, Docker::PAGE)
-        values["reports_published"] = Docker.published(@machine, Docker::REPORTS)
-      end
+      Ports.published(@machine).each { |id, address| values["#{id}_published"] = address }
       values.map { |name, value| "#{name}=#{value.to_s.shellescape}" }
     end
 
@@ -272,6 +270,7 @@ module Rehome
     step(:machine_action_up, Docker::BeforeUp)
     step(:machine_action_up, ArmMemory)
     Clones::ACTIONS.each { |action| step(action, Clones) }
+    %i[machine_action_up machine_action_resume].each { |action| step(action, Ports::BeforeResume) }
     step(:machine_action_destroy, Docker::AfterDestroy)
     step(:machine_action_ssh_run, Reports::AfterCommand)
     step(:machine_action_destroy, Reports::BeforeDestroy)

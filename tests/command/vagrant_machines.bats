@@ -275,6 +275,56 @@ exports() {
     [ -e "$asked" ]
 }
 
+@test "VirtualBox forwards the page and the reports of the last machine, and the provisioner names the ports that it got" {
+    needs ruby
+    run -0 ruby -r ./deploy/vagrant/ports -e '
+        Machine = Struct.new(:provider_name, :forwards) do
+          def provider = self
+          def capability(_name) = forwards
+        end
+        [{ 2222 => 22, 2201 => 7346, 7380 => 80 }, { 2222 => 22 }].each do |forwards|
+          puts Rehome::Ports.published(Machine.new(:virtualbox, forwards)).to_a.join(" ") + "."
+        end'
+    [ "$output" = $'page 127.0.0.1:2201 reports 127.0.0.1:7380.\n.' ]
+}
+
+# bats test_tags=long
+@test "a busy port of the page stops neither the boot nor the resume of a VirtualBox machine" {
+    needs vagrant
+    local asked=$BATS_TEST_TMPDIR/asked state=$BATS_TEST_TMPDIR/state
+    program VBoxManage "
+        echo \"\$*\" >>'$asked'
+        case \"\$1 \$2\" in
+            --version*) echo 7.0.20r1 ;;
+            showvminfo*) echo VMState=\\\"\$(cat '$state')\\\" && echo 'nic1=\"nat\"' ;;
+            'list systemproperties') echo 'Default machine folder: $BATS_TEST_TMPDIR' ;;
+            startvm* | modifyvm*) exit 1 ;;
+        esac"
+    export REHOME_MACHINES=all
+    desk=$(text desk)
+    made "$desk" virtualbox
+    touch "$VAGRANT_DOTFILE_PATH/machines/$desk/virtualbox/action_set_name"
+
+    # The port is taken in a network of the test's own.
+    up_beside_listener() {
+        unshare --map-root-user --net ruby -r socket -e '
+            system "ip link set lo up"
+            server = TCPServer.new("127.0.0.1", 7346)
+            system "vagrant", "up", ARGV[0]
+            server.close' "$desk"
+    }
+    unshare --map-root-user --net true || skip "user namespaces are forbidden"
+
+    echo poweroff >"$state"
+    run up_beside_listener
+    echo "$output"
+    [[ "$output" == *"Fixed port collision for 7346 => 7346. Now on port 22"* ]]
+
+    echo saved >"$state"
+    up_beside_listener
+    grep ^startvm "$asked"
+}
+
 @test "the third network stays in VirtualBox's range, unless machines already have another" {
     needs ruby
     third() {
