@@ -83,7 +83,7 @@ END
     cat >"$MACHINES/power" <<END
 #!/usr/bin/env bash
 MACHINES=$MACHINES SPACE=$SPACE
-$(declare -f machine_on machine_off)
+$(declare -f machine_on machine_off disk_freeze disk_return)
 "machine_\$1" "\$2"
 END
     chmod +x "$MACHINES/power"
@@ -117,12 +117,19 @@ machine_off() {
         tc -n "$SPACE-$1" qdisc del dev "$device" clsact 2>/dev/null || true
     done
     while [ -n "$(ip netns pids "$SPACE-$1")" ]; do sleep 0.01; done
-    # EXT4_IOC_SHUTDOWN without flushing the journal. The image is copied, because other machines' namespaces keep it mounted.
-    python3 -c 'import fcntl, os, sys; fcntl.ioctl(os.open(sys.argv[1], 0), 0x8004587d, b"\2\0\0\0")' "$MACHINES/disk/$1"
-    cp --sparse=always "$MACHINES/disk/$1.image" "$MACHINES/disk/$1.kept"
-    umount "$MACHINES/disk/$1"
-    mv "$MACHINES/disk/$1.kept" "$MACHINES/disk/$1.image"
-    mount -o loop "$MACHINES/disk/$1.image" "$MACHINES/disk/$1"
+    disk_freeze "$MACHINES/disk/$1"
+    disk_return "$MACHINES/disk/$1"
+}
+
+# disk_freeze FOLDER: the disk there takes no more writes, and loses those that are not synced (EXT4_IOC_SHUTDOWN).
+disk_freeze() { python3 -c 'import fcntl, os, sys; fcntl.ioctl(os.open(sys.argv[1], 0), 0x8004587d, b"\2\0\0\0")' "$1"; }
+
+# disk_return FOLDER: mounts what is left of FOLDER.image. The image is copied, because other namespaces may keep it mounted.
+disk_return() {
+    cp --sparse=always "$1.image" "$1.kept"
+    umount "$1"
+    mv "$1.kept" "$1.image"
+    mount -o loop "$1.image" "$1"
 }
 
 # Powers a machine on without `rehome start`.

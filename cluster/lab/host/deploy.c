@@ -169,7 +169,7 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
     }
 
     /* Sync, so that the files survive a power cut right after the deployment. */
-    fprintf(out, "find '%s' -exec sync {} +\n}\n", l->etc);
+    fprintf(out, "find '%s' -exec sync {} +\nsync '%s/..' '%s/../..'\n}\n", l->etc, l->etc, l->etc);
     return good;
 }
 
@@ -389,26 +389,36 @@ int deploy_carried(const struct cluster *c, struct proc_id node)
     return machines_do(c, job, MACHINES_START_MS, "deploy the carried state", NULL);
 }
 
-/* Files that the processes of one machine share are removed with the last secret key. */
+/* Files that the processes of one machine share are removed with the last secret key. The removal
+ * is synced: state that a power cut brought back would keep the next cluster out. */
 static struct machines_job remove_job(const struct cluster *c, const struct machines_layout *l,
                                       struct proc_id id, bool destroy)
 {
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
-    char release[WORKDIR_PATH_MAX + NAME_LEN + 32] = "";
-    if (l->units) {
-        snprintf(release, sizeof release, "%s/hold --release %s\n", l->programs, p->name);
-    }
+    const char *name = topology_name(&c->topology, id);
+    struct machines_job job = {.to = id};
+    size_t size = 0;
+    FILE *out = memory_text(&job.script, &size);
 
-    return machines_job(id,
-                        "if [ \"$(cat '%s/cluster' 2>/dev/null)\" = '%s' ]; then\n"
-                        "%s"
-                        "if %s; then d='%s/%s'; rm -rf \"$d\" \"$d.pid\" '%s/keys/%s.cert_secret'\n"
-                        "set -- '%s'/keys/*_secret; [ -e \"$1\" ] ||"
-                        " rm -rf '%s/topology.yaml' '%s/" RAFT_IMAGE_CARRIED
-                        "' '%s/network' '%s/keys' '%s/cluster'; fi\n"
-                        "fi",
-                        l->etc, l->owner, release, destroy ? "true" : "false", l->state, p->name,
-                        l->etc, p->name, l->etc, l->etc, l->etc, l->etc, l->etc, l->etc);
+    fprintf(out, "etc='%s' state='%s'\n", l->etc, l->state);
+    fprintf(out, "if grep -qsxF -e '%s' \"$etc/cluster\"; then\n", l->owner);
+    if (l->units) {
+        fprintf(out, "%s/hold --release %s\n", l->programs, name);
+    }
+    if (destroy) {
+        fprintf(out,
+                "rm -rf \"$state/%s\" \"$state/%s.pid\" \"$etc/keys/%s.cert_secret\"\n"
+                "set -- \"$etc\"/keys/*_secret\n"
+                "[ -e \"$1\" ] || (cd \"$etc\" &&"
+                " rm -rf topology.yaml " RAFT_IMAGE_CARRIED " network keys cluster) &&\n"
+                "{ sync \"$state\" \"$etc/keys\" 2>/dev/null; sync \"$etc\"; }\n",
+                name, name, name);
+    } else {
+        fprintf(out, "true\n");
+    }
+    fprintf(out, "fi\n");
+
+    memory_text_end(out);
+    return job;
 }
 
 int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
