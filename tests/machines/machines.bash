@@ -178,6 +178,12 @@ on() {
 # there MACHINE COMMAND...: runs a command in the machine's network, without ssh.
 there() { ip netns exec "$SPACE-$1" "${@:2}"; }
 
+lose_ssh() {
+    there "$1" nft 'add table inet wall; add chain inet wall c { type filter hook input priority 0; }
+        add rule inet wall c tcp dport 22 reject with tcp reset'
+}
+regain_ssh() { there "$1" nft delete table inet wall; }
+
 # rehome ARGUMENTS...: runs the command in the operator's namespace, which reaches the machines' networks and disks.
 rehome() {
     nsenter --net="/run/netns/$SPACE-op" "$REHOME" "$@"

@@ -18,12 +18,6 @@ listed() { rehome faults --json | jq -r '[.faults[].id] | join(" ")'; }
 cuts_on() { there "$1" nft list ruleset | grep -oP 'counter name "cut\K\d+' | sort -u | paste -sd ' '; }
 lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect to device slow\K\d+' | sort -u | paste -sd ' '; }
 
-lose_ssh() {
-    there "$1" nft 'add table inet wall; add chain inet wall c { type filter hook input priority 0; }
-        add rule inet wall c tcp dport 22 reject with tcp reset'
-}
-regain_ssh() { there "$1" nft delete table inet wall; }
-
 @test "while a machine is off, faults are made and healed on the others, and it gets its share when it starts" {
     rehome partition "sub2 / rest" --no-wait
     rehome clock icma --skew +3s --no-wait
@@ -37,6 +31,7 @@ regain_ssh() { there "$1" nft delete table inet wall; }
 
     rehome partition "sub1 / rest" --no-wait
     rehome slow "icma / pga" --latency 1ms --no-wait
+    rehome wait 'nodes.sub2.phones > 40' --timeout 90s
     [ "$(cuts_on pub), $(lanes_on pga)" = "3, 4" ]
 
     machine_back icma

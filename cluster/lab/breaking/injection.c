@@ -3,6 +3,7 @@
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/firewall.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/proc_local.h"
@@ -162,6 +163,7 @@ int injection_wait_answer(struct operator_client *o, const struct cluster *c, st
                              p->name);
     }
     if (code == OUTCOME_TIMEOUT) {
+        TRY(firewall_check(c, target));
         return outcome_error(OUTCOME_TIMEOUT, "look at its log", "%s does not answer", p->name);
     }
     return code;

@@ -16,6 +16,7 @@ rehome_library(host
         clock_drift.c
         fetch.c
         fetchers.c
+        firewall.c
         loopback.c
         machines.c
         out_file.c

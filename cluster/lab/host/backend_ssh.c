@@ -187,7 +187,7 @@ static int wait_back(const struct cluster *c, struct proc_id id)
             return code;
         }
         shell_output_free(&job.output);
-        tick_sleep_ms(TRY_MS);
+        tick_sleep_ms(machines_refuses(c, id) ? MACHINES_REFUSED_MS : TRY_MS);
     }
     return outcome_error(OUTCOME_INTERRUPTED, "rehome status", "interrupted before %s was back",
                          topology_name(&c->topology, id));

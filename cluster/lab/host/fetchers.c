@@ -23,6 +23,8 @@
 #define PAUSE_FACTOR 10      /* pause this many times as long as a fetch took, for slow machines */
 #define PAUSE_MAX_US 5000000
 
+#define LOGIN_US 1000000 /* between two new logins, so that a refusal is known before the next */
+
 #define STUCK_US     1000000 /* a longer fetch no longer holds the page back; times the slowdown */
 #define UNWRITTEN_US 50000   /* events may be this late: they are written once per loop iteration */
 #define NEVER        INT64_MAX
@@ -30,6 +32,7 @@
 /* Shared between the parent and its children. */
 struct fetches {
     _Atomic int64_t hurry_until_us;
+    _Atomic int64_t login_us; /* no child logs in again before this time */
     struct {
         /* The start of the last fetch; NEVER: the machine did not answer. */
         _Atomic int64_t until_us;
@@ -57,6 +60,21 @@ static void pause_after(const struct cluster *c, int64_t began_us)
     }
 }
 
+/* The children of silent machines take turns to log in again. They may share a machine, whose sshd
+ * would lock out the user's commands too if it had to refuse them all. */
+static void await_turn(void)
+{
+    for (;;) {
+        int64_t login_us = shared->login_us;
+        const int64_t now_us = tick_now_us();
+        if (now_us >= login_us &&
+            atomic_compare_exchange_strong(&shared->login_us, &login_us, now_us + LOGIN_US)) {
+            return;
+        }
+        tick_sleep_ms(STEP_MS);
+    }
+}
+
 /* In the child. SIGKILL is safe at any point, because the next fetch repeats an unfinished one. */
 static _Noreturn void fetch_for_ever(const struct cluster *c, struct proc_id id, pid_t parent)
 {
@@ -71,7 +89,15 @@ static _Noreturn void fetch_for_ever(const struct cluster *c, struct proc_id id,
         shared->of[id.v - 1].until_us = fetched ? began_us : NEVER;
         shared->of[id.v - 1].stuck_us = NEVER;
 
+        if (machines_refuses(c, id)) {
+            shared->login_us = tick_now_us() + MACHINES_REFUSED_MS * INT64_C(1000);
+        }
         pause_after(c, began_us);
+
+        if (machines_is_silent(c, id)) {
+            await_turn();
+            machines_forget(c, id);
+        }
     }
 }
 

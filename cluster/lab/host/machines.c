@@ -3,7 +3,6 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/host/ssh_path.h"
-#include "cluster/lab/shell/subprocess.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -34,6 +33,7 @@ static struct {
     struct {
         struct shell *shell;
         int64_t failed_us; /* when the last job failed to reach the machine; 0: it did not fail */
+        bool refused;      /* its sshd did not let that job log in */
     } at[PROCS_MAX + 1];
 } shells;
 
@@ -287,13 +287,41 @@ int machines_set_new(const struct cluster *c, const char *name, bool new)
     "if [ \"$(id -u)\" = 0 ]; then exec " command "; else exec sudo -n " \
     "SSH_CONNECTION=\"$SSH_CONNECTION\" " command "; fi"
 
+/* sshd gives the command to the login shell, which may be fish or tcsh. All of them read this
+ * quoting alike. The caller frees the result. */
+static char *for_any_shell(const char *program)
+{
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = memory_text(&text, &size);
+
+    fputs("exec sh -c '", out);
+    for (const char *p = program; *p != '\0'; p++) {
+        if (strchr("'\\!", *p) != NULL) {
+            fprintf(out, "'\\%c'", *p);
+        } else {
+            fputc(*p, out);
+        }
+    }
+    fputc('\'', out);
+
+    memory_text_end(out);
+    return text;
+}
+
+/* A connection that the user's configuration shares would outlast a power cut, and could only be
+ * closed with the user's own sessions. So ours are never shared. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program)
 {
     char config[WORKDIR_PATH_MAX];
-    const char *const argv[] = {"ssh",   "-F", config, "-T", topology_name(&c->topology, to),
-                                program, NULL};
     ssh_file_path(c, "config", config);
-    return shell_open(argv);
+    char *command = for_any_shell(program);
+
+    const char *name = topology_name(&c->topology, to);
+    const char *const argv[] = {"ssh", "-F", config, "-S", "none", "-T", name, command, NULL};
+    struct shell *s = shell_open(argv);
+    free(command);
+    return s;
 }
 
 static struct shell *shell_of(const struct cluster *c, struct proc_id id)
@@ -314,22 +342,35 @@ static struct shell *shell_of(const struct cluster *c, struct proc_id id)
 
 void machines_forget(const struct cluster *c, struct proc_id id)
 {
-    char config[WORKDIR_PATH_MAX];
-    struct subprocess_output output;
-    const char *const argv[] = {"ssh", "-F", config, "-O", "exit", topology_name(&c->topology, id),
-                                NULL};
-    ssh_file_path(c, "config", config);
-
     if (strcmp(shells.folder, c->folder) == 0) {
         shell_close(&shells.at[id.v].shell);
         shells.at[id.v].failed_us = 0;
     }
-    err_ignore(subprocess_run(argv, NULL, "", &output), "there may be no connection");
 }
 
 bool machines_is_silent(const struct cluster *c, struct proc_id id)
 {
     return strcmp(shells.folder, c->folder) == 0 && shells.at[id.v].failed_us != 0;
+}
+
+bool machines_refuses(const struct cluster *c, struct proc_id id)
+{
+    return machines_is_silent(c, id) && shells.at[id.v].refused;
+}
+
+/* How long a machine that has failed is left alone. Several processes may share it, and each of
+ * them logs in. */
+static int64_t again_us(const struct cluster *c, struct proc_id id)
+{
+    if (!machines_refuses(c, id)) {
+        return AGAIN_US;
+    }
+
+    int64_t us = 0;
+    PROC_SET_EACH (other, proc_set_all(&c->topology)) {
+        us += machines_refuses(c, other) ? MACHINES_REFUSED_MS * INT64_C(1000) : 0;
+    }
+    return us;
 }
 
 struct machines_job machines_job(struct proc_id to, const char *format, ...)
@@ -342,13 +383,13 @@ struct machines_job machines_job(struct proc_id to, const char *format, ...)
     return job;
 }
 
-/* Send a job's script. A machine that just failed is skipped for AGAIN_US, as each try is slow. */
+/* Send a job's script. A machine that just failed is skipped for a while, as each try is slow. */
 static void job_send(const struct cluster *c, struct machines_job *job)
 {
     struct shell *s = NULL;
     const char *name = topology_name(&c->topology, job->to);
     bool just_failed = machines_is_silent(c, job->to) &&
-                       tick_now_us() <= shells.at[job->to.v].failed_us + AGAIN_US;
+                       tick_now_us() <= shells.at[job->to.v].failed_us + again_us(c, job->to);
     job->output = (struct shell_output){.code = -1};
     job->err = ERR_UNKNOWN;
 
@@ -364,6 +405,13 @@ static void job_send(const struct cluster *c, struct machines_job *job)
     job->script = NULL;
 }
 
+/* Whether ssh has reached the machine, but could not log in. `said` may be NULL. */
+static bool is_refusal(const char *said)
+{
+    return said != NULL && (strstr(said, "Permission denied (") != NULL ||
+                            strstr(said, "Host key verification failed") != NULL);
+}
+
 static void job_wait(struct machines_job *job, int64_t until_us)
 {
     int64_t left_ms = (until_us - tick_now_us()) / 1000;
@@ -376,6 +424,7 @@ static void job_wait(struct machines_job *job, int64_t until_us)
     bool gone = job->err == ERR_IO || job->err == ERR_TIMEOUT;
     if (gone) {
         shells.at[job->to.v].failed_us = tick_now_us();
+        shells.at[job->to.v].refused = is_refusal(job->output.text);
         shell_close(&shells.at[job->to.v].shell);
     } else {
         shells.at[job->to.v].failed_us = 0;

@@ -21,6 +21,10 @@
 #define MACHINES_COMMAND_MS 600000 /* for a remote `rehome`, which contacts all other machines */
 #define MACHINES_CONNECT_S  10     /* ssh's ConnectTimeout; multiplied by the slowdown */
 
+/* The pause after a refused login. Since OpenSSH 9.8, sshd adds up 5 s for each, and locks out an
+ * address that has more than 15 s left. */
+#define MACHINES_REFUSED_MS 10000
+
 /* Where things are on a machine. */
 struct machines_layout {
     bool units;                /* the daemons are units of systemd */
@@ -62,14 +66,16 @@ MUST_CHECK int machines_do(const struct cluster *c, struct machines_job job, uin
 /* Returns OUTCOME_DONE if the job succeeded; otherwise prints the error. */
 MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job *job,
                               const char *what);
-/* Start a program on a machine that answers line by line. NULL: no process can be started. */
+/* Start a program (one line for sh) on a machine; it answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
-/* Close a machine's shell, and the shared connection if the user's ssh configuration keeps one. */
+/* Close a machine's shell, and forget any failure. */
 void machines_forget(const struct cluster *c, struct proc_id id);
 
 /* Whether the machine failed to answer the last request, for no known reason. */
 bool machines_is_silent(const struct cluster *c, struct proc_id id);
+/* Whether that was because the login was refused. */
+bool machines_refuses(const struct cluster *c, struct proc_id id);
 /* Whether we cut the machine's power. */
 bool machines_is_off(const struct cluster *c, const char *name);
 void machines_set_off(const struct cluster *c, const char *name, bool off);

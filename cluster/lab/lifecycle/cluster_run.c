@@ -11,6 +11,7 @@
 #include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/firewall.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/page_server.h"
 #include "cluster/lab/host/privileges.h"
@@ -116,13 +117,23 @@ static int report_no_leader(const struct cluster *c, int64_t waited_s)
     }
 
     const char *cause = backend_of(c)->away
-                            ? "the nodes cannot reach each other, or their disks or links are"
+                            ? "a firewall keeps the nodes apart, or their disks or links are"
                             : "the disk under REHOME_HOME, or the machine, is";
     return outcome_error(
         OUTCOME_TIMEOUT, next,
         "not healthy after %lld s: the nodes elect no lasting Raft leader, so no "
         "phone can register; probably %s too slow for the election timeout of %lld ms",
         (long long)waited_s, cause, (long long)duration_to_ms(timers->raft_election));
+}
+
+static int check_firewalls(const struct cluster *c, const struct cluster_status *s)
+{
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        if (s->procs[id.v - 1].state == CLUSTER_STATUS_HUNG) {
+            TRY(firewall_check(c, id));
+        }
+    }
+    return OUTCOME_DONE;
 }
 
 /* `s` is room for the surveys. */
@@ -155,6 +166,7 @@ static int poll_until_healthy(struct operator_client *o, const struct cluster *c
 
         TRY(check_none_exited(c));
         if (tick_now_us() > until) {
+            TRY(check_firewalls(c, s));
             if (led * 2 < surveys) {
                 return report_no_leader(c, timeout_ms / 1000);
             }
