@@ -128,9 +128,9 @@ static bool add_lapse(const json_t *lapse, struct check_result results[CHECK_RES
 }
 
 /* A step that timed out fails the run. If it timed out before the first fault or was impossible
- * (`unjudged`), or a fault has lapsed, the run is inconclusive instead, unless safety was violated. So it is if a fault
- * that is not the run's own (`leftover`) or a standstill of the machine may have caused that,
- * unless a check fails. */
+ * (`unjudged`), or a fault has lapsed, the run is inconclusive instead, unless safety was violated.
+ * So it is if a fault that is not the run's own (`leftover`) or a standstill of the machine may
+ * have caused that, unless a check fails. */
 enum verdict step_checks_add(const struct history *h, const json_t *steps,
                              struct check_result results[CHECK_RESULTS_MAX], size_t *n)
 {

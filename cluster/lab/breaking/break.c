@@ -199,7 +199,7 @@ static int begin(struct work *w, struct operator_client *o, const struct cluster
     return settle(w);
 }
 
-/* Whether a machine that is behind answers again. The lock is not held while the others time out. */
+/* Whether a machine that is behind answers again. This needs no lock, as it may take long. */
 static bool has_returned(const struct cluster *c)
 {
     PROC_SET_EACH (id, machines_behind(c)) {

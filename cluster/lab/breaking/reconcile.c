@@ -324,7 +324,7 @@ int reconcile_fault(const struct cluster *c, const struct faults *all, const str
     return code;
 }
 
-/* These hosts were set as a whole. A process that ran meanwhile had other faults than were logged. */
+/* These hosts were set as a whole. A process that ran meanwhile did not have the logged faults. */
 static int note_caught_up(const struct pass *p, uint64_t behind, uint64_t ran)
 {
     machines_set_behind(p->cluster, behind & ~p->unreached, false);

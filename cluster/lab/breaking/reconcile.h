@@ -14,7 +14,7 @@
 /* Whether the fault is a setting of its hosts, unlike an act such as a signal. */
 bool reconcile_covers(const struct fault *f);
 
-/* Set the hosts of `f`, which is beginning or ending. It is in the list, or it is the standing delay
+/* Set the hosts of `f`, which begins or ends. It is in the list, or it is the standing delay
  * (degrade.h). A fault of one process cannot begin unless its machine answers. */
 MUST_CHECK int reconcile_fault(const struct cluster *c, const struct faults *all,
                                const struct fault *f);

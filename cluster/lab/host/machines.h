@@ -66,7 +66,7 @@ MUST_CHECK int machines_do(const struct cluster *c, struct machines_job job, uin
 /* Returns OUTCOME_DONE if the job succeeded; otherwise prints the error. */
 MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job *job,
                               const char *what);
-/* Start a program (one line for sh) on a machine; it answers line by line. NULL: no process can be started. */
+/* Start a command of sh on a machine; it answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
 /* Close a machine's shell, and forget any failure. */

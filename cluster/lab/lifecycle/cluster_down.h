@@ -12,8 +12,8 @@ MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
 int cluster_down_disks(const struct cluster *c, const char *verb);
 /* Remove the pid files of all processes. */
 void cluster_down_forget_pids(const struct cluster *c);
-/* Remove the faults and the networks of a cluster whose processes have stopped; with `destroy`, also
- * its files on other machines. Prints any error. */
+/* Remove the faults and the networks of a cluster whose processes have stopped; with `destroy`,
+ * also its files on other machines. Prints any error. */
 MUST_CHECK int cluster_down_hosts(const struct cluster *c, bool destroy);
 
 #endif
