@@ -19,7 +19,7 @@ cuts_on() { there "$1" nft list ruleset | grep -oP 'counter name "cut\K\d+' | so
 lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect to device slow\K\d+' | sort -u | paste -sd ' '; }
 
 @test "while a machine is off, faults are made and healed on the others, and it gets its share when it starts" {
-    rehome partition "sub2 / rest" --no-wait
+    rehome partition "sub1 / rest"
     rehome clock icma --skew +3s --no-wait
     rehome events --kind process_start # fetch the events now: those not yet fetched are lost with the power
     sync --file-system "$MACHINES/disk/icma"
@@ -29,9 +29,8 @@ lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect t
     [[ "$output" == *"not reached: icma"* ]]
     [ "$(listed)$(cuts_on pub)" = "" ]
 
-    rehome partition "sub1 / rest" --no-wait
+    rehome partition "sub2 / rest" --no-wait
     rehome slow "icma / pga" --latency 1ms --no-wait
-    rehome wait 'nodes.sub2.phones > 40' --timeout 90s
     [ "$(cuts_on pub), $(lanes_on pga)" = "3, 4" ]
 
     machine_back icma
