@@ -18,6 +18,7 @@ sys.dont_write_bytecode = True
 
 from cluster import Cluster
 from draw import draw
+from hosts import HostsCluster, draw_on_hosts
 from properties import Properties, Violation
 from steps import Sequence, Unplayable
 
@@ -50,12 +51,13 @@ def keep(cluster: Cluster, folder: Path) -> None:
 
 def try_seed(seed: int, options: argparse.Namespace) -> tuple[str, str]:
     """Returns passed, failed or skipped, and the text to print."""
-    sequence = draw(seed)
+    sequence = draw_on_hosts(seed) if options.hosts else draw(seed)
     began = time.monotonic()
 
     with tempfile.TemporaryDirectory(prefix="sequence-") as folder:
         # Network namespaces are named after the cluster, so its name is unique on this machine.
-        cluster = Cluster(options.program, Path(folder), f"s{seed}-{os.getpid()}", sequence.site, sequence.backend)
+        kind = HostsCluster if options.hosts else Cluster
+        cluster = kind(options.program, Path(folder), f"s{seed}-{os.getpid()}", sequence.site, sequence.backend)
         outcome, details = "passed", ""
         try:
             play(cluster, sequence)
@@ -63,6 +65,7 @@ def try_seed(seed: int, options: argparse.Namespace) -> tuple[str, str]:
             outcome, details = "skipped", f"\n  {str(reason).strip()}"
         except Violation as violation:
             outcome, details = "failed", f"\n{str(violation).strip()}\n\n{cluster.script()}\nagain: {sys.argv[0]} {seed}"
+            details += " --hosts" if options.hosts else ""
             if options.keep:
                 keep(cluster, options.keep / str(seed))
         finally:
@@ -87,6 +90,7 @@ def main() -> int:
     parser.add_argument("seeds", nargs="+", type=seeds_of, metavar="A[..B]")
     parser.add_argument("--program", type=program_of, default=CHECKOUT / "rehome", metavar="PATH", help="a built checkout, or a command")
     parser.add_argument("--jobs", type=int, default=3, metavar="N", help="clusters at a time (default: 3)")
+    parser.add_argument("--hosts", action="store_true", help="on ssh hosts, which also fail; needs root")
     parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the files of each failed sequence in DIR/SEED")
     options = parser.parse_args()
 
