@@ -65,7 +65,7 @@ static void raft_table(const struct view *s)
         table_cell(table, "%s", t->procs[i].name);
         const enum membership as = raft_show_membership(&s->cluster_status, p);
         table_cell(table, "%s",
-                   as == MEMBERSHIP_VOTER || p->state != CLUSTER_STATUS_UP ? raft_show_word(p)
+                   as == MEMBERSHIP_VOTER || p->state != CLUSTER_STATUS_UP ? raft_show_cell(p)
                                                                            : membership_text(as));
 
         const bool up = p->state == CLUSTER_STATUS_UP;
@@ -102,7 +102,7 @@ static void members_table(const struct view *s)
         table_cell(table, "%s", membership_text(as));
         table_cell(table, "%s",
                    as == MEMBERSHIP_SPARE ? cluster_status_state_word(p->state)
-                                          : raft_show_word(p));
+                                          : raft_show_cell(p));
         const bool leads = s->cluster_status.leader.v == i + 1;
         table_number(table, (f != NULL || leads) && !s->cluster_status.no_indexes,
                      f != NULL ? f->match : p->node.last);

@@ -110,7 +110,7 @@ static void nodes_table(const struct view *s, const struct cluster_status_homes 
         table_cell(table, "%s", cluster_status_state_word(p->state));
         table_cell(table, "%s", label_role(&t->procs[i]));
         const bool standby = raft_show_membership(&s->cluster_status, p) == MEMBERSHIP_STANDBY;
-        const char *role = standby ? membership_text(MEMBERSHIP_STANDBY) : raft_show_word(p);
+        const char *role = standby ? membership_text(MEMBERSHIP_STANDBY) : raft_show_cell(p);
         table_cell(table, "%s", up ? role : "-");
         table_number(table, up, p->node.term);
         table_number(table, up && !s->cluster_status.no_indexes, p->node.commit);

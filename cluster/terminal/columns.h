@@ -16,7 +16,9 @@
       "provisional; a trunk needs none; of a log entry: appended, committed or "                   \
       "applied on this node")                                                                      \
     X(ROLE, "ROLE", "publisher (writes configuration) or subscriber")                              \
-    X(RAFT, "RAFT", "the node's Raft state: leader, follower, candidate or unavailable")           \
+    X(RAFT, "RAFT",                                                                                \
+      "the node's Raft state: leader, follower, candidate, unavailable, or abstains (it has lost " \
+      "its disk, and does not vote yet)")                                                          \
     X(TERM, "TERM>", "the term of Raft: it rises with every election")                             \
     X(COMMIT, "COMMIT>",                                                                           \
       "the index up to which the log can never be lost; in a recorded run, the highest "           \

@@ -1,7 +1,7 @@
 /* wiped: how a process, the command and the judges tell each other that a disk was lost.
  *
- * An empty folder looks like a first start to its process. Only the command knows better, and it
- * leaves these marker files there. */
+ * An empty folder looks like a first start to its process, and an old copy like a restart. Only the
+ * command knows better, and it leaves these marker files there. */
 #ifndef NODE_BASE_WIPED_H
 #define NODE_BASE_WIPED_H
 
@@ -12,11 +12,14 @@
 /* The next start is the first after the loss. The process removes the marker. */
 #define WIPED_FILE "wiped"
 /* A node has forgotten what it promised (node/replica/replica_rejoin.h). It removes the marker when
- * it has the log again. The command does so earlier if there is no majority without the node.
+ * it has the log again. The command does so earlier if no other node has a longer log.
  *
  * A controller side has forgotten which epochs and keys it issued (node/role/icm/mds.h). It removes
  * the marker when it has stored safe ones. An operator does so earlier to give up its partner. */
 #define WIPED_ABSTAINS_FILE "abstains"
+/* There is no majority without a node that abstains. The file holds, as a decimal number, the set
+ * of nodes that it may vote for. The node removes it at each start, and the command decides anew. */
+#define WIPED_TRUSTS_FILE "trusts"
 
 #define WIPED_START_TEXT "wiped"         /* of that first process_start */
 #define WIPED_FAULT_TEXT "power wipe"    /* of the fault that is inferred before it */

@@ -10,6 +10,7 @@
 #include "node/runtime/os/listen.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/state.h"
+#include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_disk.h"
 #include "node/runtime/sip_secrets.h"
 #include "node/runtime/zmq/curve_keys.h"
@@ -153,6 +154,25 @@ static void note_released(struct program *p)
     }
 }
 
+/* The command may also name the nodes for which this one may vote, and change its mind. */
+static void note_trusted(struct program *p)
+{
+    if (!p->abstains) {
+        return;
+    }
+
+    char path[WHOLE_FILE_PATH_LEN];
+    char *text = NULL;
+    size_t length = 0;
+    snprintf(path, sizeof path, "%s/" WIPED_TRUSTS_FILE, p->state_dir);
+    const bool named = whole_file_read(path, &text, &length) == ERR_OK;
+
+    replica_rejoin_trust(&p->node->member.replica, named ? strtoull(text, NULL, 10) : 0);
+    if (named) {
+        free(text);
+    }
+}
+
 /* Trace the state of Raft for the live page, at a bounded rate. */
 static void watch_raft(struct program *p, struct instant now)
 {
@@ -174,6 +194,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
         node_poll(p->node, now);
         note_caught_up(p);
         note_released(p);
+        note_trusted(p);
         watch_raft(p, now);
     }
 
@@ -221,6 +242,10 @@ static int prepare_folder(struct program *p, const struct main_options *options,
     }
 
     p->state_dir = options->state_dir;
+    if (state_marker_exists(p->state_dir, WIPED_TRUSTS_FILE)) {
+        state_marker_clear(p->state_dir, WIPED_TRUSTS_FILE);
+    }
+
     p->joined = state_marker_exists(options->state_dir, JOINED);
     TRY(node_state_prepare(options, p->folder, p->joined, ret_starts, &p->era));
 

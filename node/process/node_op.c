@@ -6,6 +6,7 @@
 #include "node/base/proc_set.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
+#include "node/replica/replica_rejoin.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -171,7 +172,8 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
                                    .gateways = callmanager_devices(cm, DEVICE_KIND_GATEWAY),
                                    .route_points = callmanager_devices(cm, DEVICE_KIND_ROUTE_POINT),
                                    .calls = callmanager_calls(cm),
-                                   .devices = registry_devices(&n->registry)};
+                                   .devices = registry_devices(&n->registry),
+                                   .abstains = replica_rejoin_abstains(r)};
 
     const struct members members =
         members_with(replica_members(r), n->config.self, replica_members_own(r));

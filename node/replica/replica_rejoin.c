@@ -1,5 +1,6 @@
 #include "node/replica/replica_rejoin.h"
 
+#include "node/base/proc_set.h"
 #include "node/replica/replica_seam.h"
 
 void replica_rejoin_begin(struct replica *r)
@@ -10,6 +11,16 @@ void replica_rejoin_begin(struct replica *r)
 void replica_rejoin_release(struct replica *r)
 {
     r->rejoin = (struct replica_rejoin){0};
+}
+
+void replica_rejoin_trust(struct replica *r, uint64_t nodes)
+{
+    r->rejoin.trusted = r->rejoin.abstains ? nodes : 0;
+}
+
+bool replica_rejoin_trusts(const struct replica *r, raft_id node)
+{
+    return node <= PROCS_MAX && proc_set_has(r->rejoin.trusted, (struct proc_id){(uint16_t)node});
 }
 
 bool replica_rejoin_needs_commit(const struct replica *r)
@@ -37,17 +48,19 @@ static bool is_from_current_leader(const struct replica *r, const struct raft_me
            message->append_entries.leader_commit >= r->rejoin.committed;
 }
 
-/* Only a commit of the leader's own term is known to follow those of earlier leaders. */
+/* Whether the node has stored the leader's log up to the new entry, and so all that it may have
+ * acknowledged before the loss. Later entries do not matter: a slow disk may never have them all. */
 static bool has_log(const struct replica *r, const struct raft_append_entries *m)
 {
-    return !r->raft.snapshot.installing && r->raft.last_stored >= m->leader_commit &&
-           replica_seam_term_at(r, m->leader_commit) == m->term;
+    const bool matches = m->prev_log_index >= r->rejoin.committed &&
+                         replica_seam_term_at(r, m->prev_log_index) == m->prev_log_term;
+    return matches && !r->raft.snapshot.installing && r->raft.last_stored >= r->rejoin.committed;
 }
 
 bool replica_rejoin_admits(struct replica *r, const struct raft_message *message)
 {
     if (!is_from_current_leader(r, message)) {
-        return !r->rejoin.deaf;
+        return !r->rejoin.deaf || replica_rejoin_trusts(r, message->server_id);
     }
 
     r->rejoin.deaf = false;

@@ -1,7 +1,7 @@
 /* replica_rejoin: how a node that has lost its disk comes back without breaking a promise that it
  * has forgotten.
  *
- *   deaf --a majority has committed a new entry without it--> follows --it has the log--> votes
+ *   deaf --a majority has committed a new entry without it--> follows --it has that entry--> votes
  *
  * A deaf node ignores all leaders, so it acknowledges nothing. Until it votes again, it abstains:
  * it refuses every candidate, and does not campaign.
@@ -16,6 +16,10 @@
 void replica_rejoin_begin(struct replica *r);
 /* Let the node take part at once. Writes that only its lost disk had may then be lost. */
 void replica_rejoin_release(struct replica *r);
+/* Let the node vote for these `nodes` and follow them, because they are no majority without it. It
+ * still ignores all others: it has forgotten the members, and would elect one that was removed. */
+void replica_rejoin_trust(struct replica *r, uint64_t nodes);
+bool replica_rejoin_trusts(const struct replica *r, raft_id node);
 
 /* Whether the node still needs the call of replica_rejoin_committed. */
 bool replica_rejoin_needs_commit(const struct replica *r);

@@ -45,26 +45,37 @@ void cluster_status_mark_down(const struct topology *t, struct cluster_status *s
     }
 }
 
-/* The Raft membership according to the leader; without a leader, to the node with the longest
- * log. */
-static struct members find_members(const struct topology *t, const struct cluster_status *s)
+struct proc_id cluster_status_longest_log(const struct cluster_status *s, uint64_t nodes)
 {
-    const struct msg_op_node_status *best = NULL;
-    if (proc_id_some(s->leader)) {
-        best = &s->procs[s->leader.v - 1].node;
-    } else {
-        for (uint32_t i = 0; i < t->procs_n; i++) {
-            const struct msg_op_node_status *n = &s->procs[i].node;
-            if (n->voters != 0 && (best == NULL || n->last > best->last)) {
-                best = n;
-            }
+    struct proc_id best = {0};
+    PROC_SET_EACH (id, nodes) {
+        const struct msg_op_node_status *n = &s->procs[id.v - 1].node;
+        if (n->voters != 0 && (!proc_id_some(best) || n->last > s->procs[best.v - 1].node.last)) {
+            best = id;
         }
     }
+    return best;
+}
 
-    if (best == NULL || best->voters == 0) {
+/* The Raft membership according to the leader; without a leader, to the node with the longest
+ * log. A node that has lost its disk may know only the first members, so it is asked last. */
+static struct members find_members(const struct topology *t, const struct cluster_status *s)
+{
+    uint64_t kept = 0;
+    PROC_SET_EACH (id, proc_set_all(t)) {
+        kept |= s->procs[id.v - 1].node.abstains ? 0 : proc_set_of(id);
+    }
+
+    struct proc_id best = proc_id_some(s->leader) ? s->leader : cluster_status_longest_log(s, kept);
+    if (!proc_id_some(best)) {
+        best = cluster_status_longest_log(s, proc_set_all(t));
+    }
+    if (!proc_id_some(best) || s->procs[best.v - 1].node.voters == 0) {
         return members_first(t);
     }
-    return (struct members){best->voters, best->standbys};
+
+    const struct msg_op_node_status *n = &s->procs[best.v - 1].node;
+    return (struct members){n->voters, n->standbys};
 }
 
 bool cluster_status_spare(const struct cluster_status *s, const struct topology *t,
@@ -423,6 +434,9 @@ static bool nodes_healthy(const struct cluster_status *s, const struct topology 
             return not_healthy(why, "%s %s", p->name,
                                topology_has_islands(t) ? "is in an island without a quorum"
                                                        : "has no lease");
+        }
+        if (n->abstains) {
+            return not_healthy(why, "%s has lost its disk, and does not vote yet", p->name);
         }
     }
 

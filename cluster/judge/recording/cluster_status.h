@@ -85,6 +85,8 @@ void cluster_status_mark_down(const struct topology *t, struct cluster_status *s
 
 /* The node whose view of the devices counts: the leader, else any node that is up, else none. */
 struct proc_id cluster_status_node(const struct cluster_status *s, const struct topology *t);
+/* Of these nodes, the one with the longest log; none if none has answered. */
+struct proc_id cluster_status_longest_log(const struct cluster_status *s, uint64_t nodes);
 /* The PG side of a pair that is active; none if there is none. */
 struct proc_id cluster_status_active(const struct cluster_status *s, const struct topology *t,
                                      uint32_t pair);

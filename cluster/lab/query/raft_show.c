@@ -8,6 +8,11 @@ const char *raft_show_word(const struct cluster_status_proc *p)
                                          : "unavailable";
 }
 
+const char *raft_show_cell(const struct cluster_status_proc *p)
+{
+    return p->state == CLUSTER_STATUS_UP && p->node.abstains ? "abstains" : raft_show_word(p);
+}
+
 static struct proc_id id_of(const struct cluster_status *s, const struct cluster_status_proc *p)
 {
     return (struct proc_id){(uint16_t)(p - s->procs + 1)};
@@ -65,13 +70,15 @@ json_t *raft_show_json(const struct cluster_status *s, const struct cluster_stat
     char hash[RAFT_SHOW_HASH_LEN];
     const struct msg_op_follower *f = raft_show_progress(s, p);
     const int64_t stored = raft_show_stored(s, p);
-    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?, s:o?}", "state",
-                     raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
+    const bool known = p->state == CLUSTER_STATUS_UP && !s->recorded;
+    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?, s:o?, s:o?}",
+                     "state", raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
                      (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",
                      (json_int_t)raft_show_trails(s, p), "snapshot", (json_int_t)p->node.snapshot,
                      "hash", raft_show_hash(s, p, hash), "lease", p->node.lease, "member",
                      membership_text(raft_show_membership(s, p)), "served",
                      f != NULL ? progress_text((enum progress)f->progress) : NULL, "match",
                      f != NULL ? json_integer((json_int_t)f->match) : NULL, "stored",
-                     stored >= 0 ? json_integer(stored) : NULL);
+                     stored >= 0 ? json_integer(stored) : NULL, "abstains",
+                     known ? json_boolean(p->node.abstains) : NULL);
 }

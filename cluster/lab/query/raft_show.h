@@ -9,6 +9,8 @@
 #define RAFT_SHOW_HASH_LEN 17
 
 const char *raft_show_word(const struct cluster_status_proc *p);
+/* The same for a table, which has no other place to show that a node abstains. */
+const char *raft_show_cell(const struct cluster_status_proc *p);
 uint64_t raft_show_trails(const struct cluster_status *s, const struct cluster_status_proc *p);
 /* The last index on the node's disk; -1: unknown, as for a node of a release before 1.2. */
 int64_t raft_show_stored(const struct cluster_status *s, const struct cluster_status_proc *p);

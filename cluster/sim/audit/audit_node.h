@@ -39,6 +39,7 @@ struct audit_raft {
     struct raft_message in; /* being handled, as it arrived; its pointers are not valid */
     uint64_t term_before, last_before, open_change;
     bool had_leader, campaigned;
+    bool abstained, refilled; /* before that message; refilled: the message ends the abstention */
 
     uint64_t leader, leader_term, leader_ms; /* of the last message that a leader sent */
     uint64_t may_ask_in;                     /* the term for which it may ask for real votes */

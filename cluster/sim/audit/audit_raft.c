@@ -45,6 +45,21 @@ static bool is_ignored(const struct replica *r, const struct raft_message *m)
                               m->append_entries.leader_commit < r->rejoin.committed);
 }
 
+/* Whether the message shows that a node that has lost its disk has stored the leader's log, as far
+ * as the entry that was committed without it. */
+static bool is_refilled(const struct replica *r, const struct raft_message *m)
+{
+    const uint64_t barrier = r->rejoin.committed;
+    const struct raft_append_entries *a = &m->append_entries;
+    if (m->type != RAFT_APPEND_ENTRIES || a->term < r->raft.current_term || barrier == 0) {
+        return false;
+    }
+
+    const bool stored = r->raft.last_stored >= barrier && !r->raft.snapshot.installing;
+    return stored && a->leader_commit >= barrier && a->prev_log_index >= barrier &&
+           replica_seam_term_at(r, a->prev_log_index) == a->prev_log_term;
+}
+
 static void on_received(void *context, const struct raft_message *m)
 {
     struct audit_node *n = context;
@@ -56,6 +71,8 @@ static void on_received(void *context, const struct raft_message *m)
     s->last_before = replica_last(r);
     s->open_change = r->raft.configuration_uncommitted_index;
     s->campaigned = r->raft.state == RAFT_CANDIDATE && r->raft.candidate_state.in_pre_vote;
+    s->abstained = r->rejoin.abstains;
+    s->refilled = is_refilled(r, m);
 
     if (m->type == RAFT_TIMEOUT_NOW) {
         s->may_ask_in = max(s->may_ask_in, (uint64_t)m->timeout_now.term + 1);
@@ -107,6 +124,14 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
         audit_rule_safety(n->c, !replica_of(n)->rejoin.abstains || raft->current_term >= *followed,
                           "a node that lost its disk follows a leader that it knew to be replaced");
         *followed = raft->current_term;
+    }
+
+    if (s->abstained) {
+        const bool votes = !replica_of(n)->rejoin.abstains;
+        audit_rule_safety(n->c, !votes || s->refilled,
+                          "a node that lost its disk votes before it has stored the log");
+        audit_rule_always(n->c, votes || !s->refilled,
+                          "a node that lost its disk abstains although it has stored the log");
     }
 }
 
