@@ -6,7 +6,7 @@
 #include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_budget.h"
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_quorum.h"
 #include "cluster/lab/query/cluster_view.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/lab/query/label.h"
@@ -422,8 +422,8 @@ int command_status(const struct options *o, struct view *s)
 
     if (s->past == NULL) {
         (void)stored_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
-        (void)disk_loss_check_quorum(&s->cluster, &s->cluster_status);
-        disk_loss_explain_wait(&s->cluster, &s->cluster_status);
+        (void)disk_quorum_check(&s->cluster, &s->cluster_status);
+        disk_quorum_explain_wait(&s->cluster, &s->cluster_status);
         controller_wait_explain(&s->cluster, &s->cluster_status);
     }
     faults_free(&faults);

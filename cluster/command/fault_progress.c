@@ -3,7 +3,7 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/host/controller_wait.h"
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_quorum.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
@@ -180,14 +180,17 @@ void fault_progress_lease(struct view *s, struct proc_id id)
 
 int fault_progress_lost_disks(struct view *s)
 {
-    TRY(disk_loss_check_quorum(&s->cluster, &s->cluster_status));
-
     const struct topology *t = &s->cluster.topology;
-    if (disk_loss_find(&s->cluster, design_kind(t, PROC_NODE) | design_kind(t, PROC_ICM)) != 0) {
-        status_poll_run(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
-        disk_loss_explain_wait(&s->cluster, &s->cluster_status);
-        controller_wait_explain(&s->cluster, &s->cluster_status);
+    if (disk_loss_find(&s->cluster, design_nodes(t) | design_kind(t, PROC_ICM)) == 0) {
+        return OUTCOME_DONE;
     }
+
+    /* The command that started the last node may have been killed before it had decided. */
+    status_poll_run(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
+    TRY(disk_quorum_check(&s->cluster, &s->cluster_status));
+    TRY(disk_quorum_regain(&s->cluster, &s->cluster_status));
+    disk_quorum_explain_wait(&s->cluster, &s->cluster_status);
+    controller_wait_explain(&s->cluster, &s->cluster_status);
     return OUTCOME_DONE;
 }
 

@@ -17,6 +17,15 @@ uint64_t design_kind(const struct topology *t, enum proc_kind kind)
     return set;
 }
 
+uint64_t design_nodes(const struct topology *t)
+{
+    uint64_t set = 0;
+    PROC_SET_EACH (id, proc_set_all(t)) {
+        set |= t->procs[id.v - 1].kind == PROC_NODE ? proc_set_of(id) : 0;
+    }
+    return set;
+}
+
 uint64_t design_servers(const struct topology *t)
 {
     return design_kind(t, PROC_NODE) | design_kind(t, PROC_PG) | design_kind(t, PROC_ICM) |

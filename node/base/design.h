@@ -8,6 +8,8 @@
 
 /* The processes of a kind that take part: no spare. */
 uint64_t design_kind(const struct topology *t, enum proc_kind kind);
+/* All nodes, with the spares: in a running cluster, any of them may have become a member. */
+uint64_t design_nodes(const struct topology *t);
 /* Nodes, PG sides, controller sides, desktop servers and administration servers. */
 uint64_t design_servers(const struct topology *t);
 /* The sides of the PG pair with that PeripheralID. */

@@ -10,7 +10,8 @@
 #include <string.h>
 
 /* The next start is the first after the loss. The process removes the marker. */
-#define WIPED_FILE "wiped"
+#define WIPED_FILE     "wiped"
+#define WIPED_OLD_FILE "wiped-old" /* beside it: the folder is an old copy, and not empty */
 /* A node has forgotten what it promised (node/replica/replica_rejoin.h). It removes the marker when
  * it has the log again. The command does so earlier if no other node has a longer log.
  *
@@ -22,12 +23,20 @@
 #define WIPED_TRUSTS_FILE "trusts"
 
 #define WIPED_START_TEXT "wiped"         /* of that first process_start */
-#define WIPED_FAULT_TEXT "power wipe"    /* of the fault that is inferred before it */
+#define WIPED_OLD_TEXT   "old copy"      /* in its place, for an old folder */
+#define WIPED_FAULT_TEXT "power wipe"    /* of the fault that is inferred before either */
 #define WIPED_WAIT_TEXT  "lost its disk" /* of the mds_state of a side that waits for `peer` */
 
+static inline bool wiped_is_old_start(const struct event *e)
+{
+    return e->kind == EVENT_PROCESS_START && strcmp(e->text, WIPED_OLD_TEXT) == 0;
+}
+
+/* Whether it is the first start with an empty or an old folder. */
 static inline bool wiped_is_start(const struct event *e)
 {
-    return e->kind == EVENT_PROCESS_START && strcmp(e->text, WIPED_START_TEXT) == 0;
+    const bool empty = e->kind == EVENT_PROCESS_START && strcmp(e->text, WIPED_START_TEXT) == 0;
+    return empty || wiped_is_old_start(e);
 }
 
 static inline bool wiped_is_wait(const struct event *e)

@@ -586,6 +586,21 @@ static void on_restore(void *context, const struct msg *msg)
     d->turn.process->restore(d->turn.process->self, msg);
 }
 
+/* Say in the event of the start whether the command has found the disk lost. */
+static void take_loss_markers(const char *dir, struct event *start)
+{
+    if (!state_marker_exists(dir, WIPED_FILE)) {
+        return;
+    }
+
+    const bool old = state_marker_exists(dir, WIPED_OLD_FILE);
+    snprintf(start->text, sizeof start->text, "%s", old ? WIPED_OLD_TEXT : WIPED_START_TEXT);
+    state_marker_clear(dir, WIPED_FILE);
+    if (old) {
+        state_marker_clear(dir, WIPED_OLD_FILE);
+    }
+}
+
 enum err driver_run(struct driver *d, const struct process *process)
 {
     ASSERT(process->message != NULL);
@@ -602,10 +617,7 @@ enum err driver_run(struct driver *d, const struct process *process)
     if (proc_id_some(d->config.self)) {
         struct event e = {
             .kind = EVENT_PROCESS_START, .value = (int64_t)getpid(), .value2 = loop_clock()};
-        if (state_marker_exists(d->config.state_dir, WIPED_FILE)) {
-            snprintf(e.text, sizeof e.text, WIPED_START_TEXT);
-            state_marker_clear(d->config.state_dir, WIPED_FILE);
-        }
+        take_loss_markers(d->config.state_dir, &e);
 
         trace(d, &e);
         log_line(LOG_INFO, "event=start incarnation=%llu seed=%llu",

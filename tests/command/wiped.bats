@@ -89,6 +89,50 @@ wipe() {
     has_the_forward
 }
 
+# Two voters, and sub2 as a spare.
+up_with_a_spare() {
+    sed '/name: sub2, role/s/}$/, member: false}/' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    rehome up --topology "$BATS_TEST_TMPDIR/site.yaml" --calls-per-second 0 --quiet
+}
+
+@test "a wiped node that starts first does not go by the first members, and is shown to abstain" {
+    up_with_a_spare
+    rehome raft add sub2 --quiet
+    rehome kill pub --no-wait --quiet
+    eventually 30 rehome forward 1040 1041 --node sub1 --quiet
+    rehome kill sub2 --no-wait --quiet
+    wipe sub1
+
+    rehome start sub1 --no-wait --quiet
+    run -0 rehome start pub --no-wait
+    [[ "$output" == *"waits for sub2"* ]]
+    run -75 rehome wait 'nodes[0].raft.state == leader' --timeout 2s
+    [[ "$(rehome raft)" =~ sub1\ +abstains && "$(rehome status)" =~ subscriber\ +abstains ]]
+    run -1 --separate-stderr rehome status --json
+    jq_true '[.nodes[].raft.abstains] == [false, true, null]' <<<"$output"
+
+    rehome start sub2 --quiet
+    healthy
+    has_the_forward
+}
+
+@test "one of two voters that was a spare at first is wiped, and elects no node that was removed" {
+    up_with_a_spare
+    rehome raft add sub2 --quiet
+    rehome kill pub --no-wait --quiet
+    eventually 30 rehome raft remove pub --quiet
+    eventually 30 rehome forward 1040 1041 --node sub1 --quiet
+    rehome kill sub1 --no-wait --quiet
+    wipe sub2
+
+    rehome start sub2 pub --no-wait --quiet
+    run -0 rehome start sub1
+    [[ "$output" == *"every write had reached sub1"* ]]
+    healthy
+    rehome raft --json | jq_true '[.nodes[].member] == ["spare", "voter", "voter"]'
+    [[ "$(rehome forward 1040 1042 --node sub2 2>&1)" == *"forward 1040 1041"* ]]
+}
+
 @test "start, heal and up bring a wiped majority back with the survivor's registry" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
@@ -138,7 +182,7 @@ wipe() {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
     rehome down --no-report --quiet
-    rm "$procs"/../{events.jsonl,calls.log}.*
+    rm "$procs"/../{events.jsonl,calls.log,incarnation}.*
     rm -r "$procs"/{sub1,sub2}
 
     run -0 rehome up --topology small --calls-per-second 0

@@ -8,6 +8,7 @@
 #include "cluster/judge/recording/time_jumps.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -94,21 +95,30 @@ static void add_fault_count(struct summary *s, const struct judged *j)
     }
 }
 
-static void add_wiped(struct summary *s, const struct history *h)
+static void add_returned(struct summary *s, const struct history *h, uint64_t procs,
+                         const char *one, const char *several)
 {
-    const uint64_t wiped = outages_wiped(h);
-    uint32_t left = members_count(wiped);
-
-    PROC_SET_EACH (id, wiped) {
+    uint32_t left = members_count(procs);
+    PROC_SET_EACH (id, procs) {
         add(s, "%s", topology_name(h->topology, id));
         if (--left > 0) {
             add(s, left > 1 ? ", " : " and ");
         }
     }
-    if (wiped != 0) {
-        add(s, " came back with %s. ",
-            plural_of(members_count(wiped), "an empty disk", "empty disks"));
+    if (procs != 0) {
+        add(s, " came back with %s. ", plural_of(members_count(procs), one, several));
     }
+}
+
+static void add_wiped(struct summary *s, const struct history *h)
+{
+    uint64_t old = 0;
+    for (size_t i = 0; i < h->events_n; i++) {
+        old |= wiped_is_old_start(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
+    }
+
+    add_returned(s, h, outages_wiped(h) & ~old, "an empty disk", "empty disks");
+    add_returned(s, h, old, "an old disk", "old disks");
 }
 
 static void add_eras(struct summary *s, uint32_t eras)

@@ -4,7 +4,7 @@
 #include "cluster/lab/breaking/fault_log.h"
 #include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/reconcile.h"
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_quorum.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/slowdown.h"
@@ -579,17 +579,17 @@ static int await_return(struct work *w, struct proc_id target, bool wake)
     return end_rot(w, name);
 }
 
-/* A node that is back without its disk may be needed for a majority. */
-static int regain_quorum(struct work *w, struct proc_id node)
+/* A node without its disk may be needed for a majority, and the return of any node can show that. */
+static int regain_quorum(struct work *w)
 {
     const struct cluster *c = w->cluster;
-    if (disk_loss_find(c, proc_set_of(node)) == 0) {
+    if (disk_loss_nodes(c) == 0) {
         return OUTCOME_DONE;
     }
 
     struct cluster_status *s = memory_new(1, sizeof *s);
     status_poll_run(w->client, c, SURVEY_MS * slowdown_of(&c->topology), s);
-    const int code = disk_loss_regain_quorum(c, s);
+    const int code = disk_quorum_regain(c, s);
     free(s);
     return code;
 }
@@ -620,12 +620,15 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
         TRY(reconcile_hosts(w->cluster, &w->all, proc_set_of(target)));
     }
     TRY(await_return(w, target, wake));
+    if (ret->restarted) {
+        disk_loss_note_starts(w->cluster, proc_set_of(target));
+    }
 
     const enum proc_kind kind = topology_proc_of(&w->cluster->topology, target)->kind;
     if (ret->restarted && kind == PROC_FLEET) {
         repeat_entries(w);
-    } else if (ret->restarted && kind == PROC_NODE) {
-        TRY(regain_quorum(w, target));
+    } else if (kind == PROC_NODE) {
+        TRY(regain_quorum(w));
     }
 
     if (ret->restarted || ret->rejoined) {

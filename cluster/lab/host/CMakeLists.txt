@@ -13,6 +13,8 @@ rehome_library(host
         descendants.c
         disk_budget.c
         disk_loss.c
+        disk_quorum.c
+        disk_witness.c
         clock_drift.c
         fetch.c
         fetchers.c
@@ -45,6 +47,8 @@ if(BUILD_TESTING)
 endif()
 rehome_test(clocks USES host)
 rehome_test(clock_drift USES host good_run TIMEOUT 120)
+rehome_test(disk_quorum USES host)
+rehome_test(disk_witness USES host)
 rehome_test(loopback USES host)
 rehome_test(proc USES host)
 rehome_test(ssh_path USES host)

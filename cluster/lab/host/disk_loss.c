@@ -1,37 +1,41 @@
 #include "cluster/lab/host/disk_loss.h"
 
+#include "cluster/lab/host/disk_witness.h"
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/script.h"
 #include "node/base/design.h"
-#include "node/base/minmax.h"
-#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
-#include "node/runtime/call_log.h"
 #include "node/runtime/os/state.h"
-#include "node/runtime/spine.h"
+#include "node/runtime/os/whole_file.h"
 #include "node/runtime/store/logger.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-#define RELEASED         "released" /* beside the links: disk_loss_release has freed the node */
-#define UNFETCHED_STARTS 16 /* a process may have started this often in events that are lost */
+#define RELEASED "released" /* beside the witness: disk_loss_release has freed the node */
+#define LOG      "raft"
+#define OLD_LOG  "raft.old-copy"
+#define JOINED   "joined"
 
 /* NO_LOG: somebody has removed a node's damaged log, and the marker that would stop its start; or
  * the database of a controller side. */
-enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS, FOLDER_NO_LOG };
+enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS, FOLDER_NO_LOG, FOLDER_OLD };
+
+/* What a look at a folder has found. All zero: nothing is wrong, as far as is known. */
+struct look {
+    enum folder folder;
+    uint64_t count; /* of its starts; 0: unknown */
+};
 
 static bool is_node(const struct cluster *c, const char *name)
 {
-    return proc_set_has(design_kind(&c->topology, PROC_NODE),
-                        topology_proc_named(&c->topology, name));
+    return proc_set_has(design_nodes(&c->topology), topology_proc_named(&c->topology, name));
 }
 
 static bool is_controller(const struct cluster *c, const char *name)
@@ -40,136 +44,29 @@ static bool is_controller(const struct cluster *c, const char *name)
                         topology_proc_named(&c->topology, name));
 }
 
-/* Whether the process has made promises that it must not break after the loss of its disk. */
-static bool must_abstain(const struct topology_proc *p)
+static const char *released_path(const struct cluster *c, const char *name,
+                                 char ret[WORKDIR_PATH_MAX])
 {
-    return p->kind == PROC_NODE || p->kind == PROC_ICM;
-}
-
-/* -- What outlives a folder. -- */
-
-static const char *spare_path(const struct cluster *c, const char *name, const char *file,
-                              char ret[WORKDIR_PATH_MAX])
-{
-    workdir_path(c, ret, WORKDIR_PATH_MAX, "%s.%s", file, name);
+    workdir_path(c, ret, WORKDIR_PATH_MAX, RELEASED ".%s", name);
     return ret;
-}
-
-/* Link a file anew, because it may have been replaced. A link across a mounted disk fails, and the
- * one from before the mount then stays. */
-static void link_spare(const struct cluster *c, const char *name, const char *file)
-{
-    char path[WORKDIR_PATH_MAX], spare[WORKDIR_PATH_MAX], fresh[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, file, path, sizeof path);
-    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
-    if (fd >= 0) {
-        close(fd);
-        owner_give(c->folder); /* it skips a file that has two links */
-    }
-
-    if (link(path, spare_path(c, name, "link", fresh)) == 0) {
-        (void)rename(fresh, spare_path(c, name, file, spare));
-    }
-    (void)unlink(fresh);
-}
-
-static void restore_spare(const struct cluster *c, const char *name, const char *file)
-{
-    char folder[WORKDIR_PATH_MAX], path[WORKDIR_PATH_MAX], spare[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, "", folder, sizeof folder);
-    workdir_proc_path(c, name, file, path, sizeof path);
-
-    if (access(spare_path(c, name, file, spare), F_OK) == 0 &&
-        workdir_make_folder(folder) == OUTCOME_DONE) {
-        err_ignore(link(spare, path) == 0 ? ERR_OK : ERR_IO, "it may be there already");
-    }
 }
 
 void disk_loss_forget(const struct cluster *c, const char *name)
 {
     char path[WORKDIR_PATH_MAX];
-    (void)unlink(spare_path(c, name, SPINE_FILE, path));
-    (void)unlink(spare_path(c, name, CALL_LOG_FILE, path));
-    (void)unlink(spare_path(c, name, RELEASED, path));
+    disk_witness_forget(c, name);
+    (void)unlink(released_path(c, name, path));
 }
 
-int disk_loss_introduce(const struct cluster *c, const char *name)
+/* Whether a folder with this count of starts and this last event is from an earlier start, or from
+ * earlier in the last one. A running process goes on logging, so read `reached` first. */
+static bool is_old(uint64_t count, struct disk_witness_place last,
+                   struct disk_witness_place reached)
 {
-    char path[WORKDIR_PATH_MAX];
-    if (workdir_write(spare_path(c, name, SPINE_FILE, path), "", 0) != ERR_OK) {
-        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
+    if (count != reached.incarnation) {
+        return count != 0 && count < reached.incarnation;
     }
-    return OUTCOME_DONE;
-}
-
-static bool has_spare(const struct cluster *c, const char *name)
-{
-    char path[WORKDIR_PATH_MAX];
-    return access(spare_path(c, name, SPINE_FILE, path), F_OK) == 0;
-}
-
-/* The incarnation in the last events of a file; 0: it has none. */
-static uint64_t incarnation_in(const char *path)
-{
-    static const char key[] = "\"incarnation\":";
-    const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) {
-        return 0;
-    }
-
-    char text[4 * SPINE_LINE_MAX + 1] = "";
-    const off_t most = (off_t)sizeof text - 1;
-    const off_t size = lseek(fd, 0, SEEK_END);
-    const ssize_t n = pread(fd, text, (size_t)most, max(size - most, 0));
-    close(fd);
-
-    /* A trim leaves zeros in place of lines, so the text is no string. */
-    uint64_t last = 0;
-    for (ssize_t i = 0; i < n; i++) {
-        if (strncmp(text + i, key, strlen(key)) == 0) {
-            const uint64_t one = strtoull(text + i + strlen(key), NULL, 10);
-            last = max(last, one);
-        }
-    }
-    return last;
-}
-
-static uint64_t incarnation_in_folder(const struct cluster *c, const char *name)
-{
-    char path[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, SPINE_FILE, path, sizeof path);
-    return incarnation_in(path);
-}
-
-/* Releases before 1.2 made no links. If one of them has started some process, it has started all,
- * and the others tell roughly how often. */
-static uint64_t guess_incarnation(const struct cluster *c)
-{
-    uint64_t most = 0;
-    for (uint32_t i = 0; i < c->topology.procs_n; i++) {
-        const char *name = c->topology.procs[i].name;
-        if (!has_spare(c, name)) {
-            const uint64_t starts = incarnation_in_folder(c, name);
-            most = max(most, starts);
-        }
-    }
-    return most != 0 ? most + UNFETCHED_STARTS : 0;
-}
-
-/* The highest incarnation that a process is known to have had; 0: it has never run. */
-static uint64_t last_incarnation(const struct cluster *c, const char *name)
-{
-    char path[WORKDIR_PATH_MAX];
-    if (backend_of(c)->away) {
-        /* Releases before 1.2 fetched no events at `up`. */
-        const uint64_t fetched = incarnation_in_folder(c, name);
-        return fetched == 0 && c->up && !has_spare(c, name) ? 1 : fetched;
-    }
-
-    if (has_spare(c, name)) {
-        return incarnation_in(spare_path(c, name, SPINE_FILE, path));
-    }
-    return guess_incarnation(c);
+    return last.incarnation == count && last.seq < reached.seq;
 }
 
 /* -- Folders on this machine. -- */
@@ -181,50 +78,95 @@ static bool lacks(const struct cluster *c, const char *name, const char *file)
     return access(path, F_OK) != 0 && errno == ENOENT;
 }
 
-static enum folder look_here(const struct cluster *c, const char *name)
+static bool lacks_log(const struct cluster *c, const char *name)
+{
+    if (is_controller(c, name)) {
+        return lacks(c, name, LOGGER_FILE);
+    }
+    return is_node(c, name) && lacks(c, name, LOG) && lacks(c, name, JOINED);
+}
+
+static struct look look_here(const struct cluster *c, const char *name)
 {
     if (lacks(c, name, STATE_COUNT_FILE) && lacks(c, name, "log")) {
-        return FOLDER_EMPTY;
+        return (struct look){.folder = FOLDER_EMPTY};
     }
 
-    char folder[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, "", folder, sizeof folder);
-    if (state_marker_exists(folder, WIPED_ABSTAINS_FILE)) {
-        return FOLDER_ABSTAINS;
-    }
+    char path[WORKDIR_PATH_MAX];
+    const struct disk_witness_place reached = disk_witness_reached(c, name);
+    workdir_proc_path(c, name, STATE_COUNT_FILE, path, sizeof path);
+    struct look look = {.count = disk_witness_count_in(path)};
 
-    if (is_controller(c, name) && lacks(c, name, LOGGER_FILE)) {
-        return FOLDER_NO_LOG;
+    workdir_proc_path(c, name, "", path, sizeof path);
+    if (is_old(look.count, disk_witness_last_in_folder(c, name), reached)) {
+        look.folder = FOLDER_OLD;
+    } else if (state_marker_exists(path, WIPED_ABSTAINS_FILE)) {
+        look.folder = FOLDER_ABSTAINS;
+    } else if (lacks_log(c, name)) {
+        look.folder = FOLDER_NO_LOG;
     }
+    return look;
+}
 
-    const bool no_log = is_node(c, name) && lacks(c, name, "raft") && lacks(c, name, "joined");
-    return no_log ? FOLDER_NO_LOG : FOLDER_WHOLE;
+static void restore_events(const struct cluster *c, const char *name)
+{
+    const struct look look = look_here(c, name);
+
+    /* Its events may be all that shows the age of the folder, so leave its count behind instead. */
+    if (look.folder == FOLDER_OLD) {
+        disk_witness_note(c, name, look.count + 1);
+    }
+    if (look.folder == FOLDER_OLD || look.folder == FOLDER_EMPTY) {
+        disk_witness_restore(c, name);
+    }
 }
 
 void disk_loss_restore_events(const struct cluster *c)
 {
     for (uint32_t i = 0; i < c->topology.procs_n && !backend_of(c)->away; i++) {
-        const char *name = c->topology.procs[i].name;
-        if (look_here(c, name) == FOLDER_EMPTY) {
-            restore_spare(c, name, SPINE_FILE);
-            restore_spare(c, name, CALL_LOG_FILE);
-        }
+        restore_events(c, c->topology.procs[i].name);
     }
 }
 
-/* The count comes last: until then the folder is empty, and the next command repeats this. */
-static int mark_here(const struct cluster *c, struct proc_id id, uint64_t starts)
+/* What is done to a folder before it continues the count of starts. */
+struct marks {
+    bool wiped, old, abstains;
+    bool sets_log_aside;
+};
+
+static enum err set_log_aside(const struct cluster *c, const char *name)
 {
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
+    char joined[WORKDIR_PATH_MAX], log[WORKDIR_PATH_MAX], aside[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, JOINED, joined, sizeof joined);
+    workdir_proc_path(c, name, LOG, log, sizeof log);
+    workdir_proc_path(c, name, OLD_LOG, aside, sizeof aside);
+    if (unlink(joined) != 0 && errno != ENOENT) {
+        return ERR_IO;
+    }
+    if (lacks(c, name, LOG)) {
+        return ERR_OK;
+    }
+
+    workdir_remove(aside);
+    return whole_file_rename(log, aside);
+}
+
+/* The count comes last: until then the folder counts as lost, and the next command repeats this. */
+static int mark_here(const struct cluster *c, struct proc_id id, struct marks marks)
+{
+    const char *name = topology_name(&c->topology, id);
     char folder[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, p->name, "", folder, sizeof folder);
+    workdir_proc_path(c, name, "", folder, sizeof folder);
 
     TRY(script_disk(c, proc_set_of(id), "unmount"));
-    disk_loss_restore_events(c);
+    restore_events(c, name);
 
-    if ((must_abstain(p) && state_marker_set(folder, WIPED_ABSTAINS_FILE) != ERR_OK) ||
-        state_marker_set(folder, WIPED_FILE) != ERR_OK ||
-        state_count_set(folder, (struct incarnation){starts}) != ERR_OK) {
+    const struct incarnation starts = {disk_witness_starts(c, name)};
+    if ((marks.abstains && state_marker_set(folder, WIPED_ABSTAINS_FILE) != ERR_OK) ||
+        (marks.old && state_marker_set(folder, WIPED_OLD_FILE) != ERR_OK) ||
+        (marks.wiped && state_marker_set(folder, WIPED_FILE) != ERR_OK) ||
+        (marks.sets_log_aside && set_log_aside(c, name) != ERR_OK) ||
+        state_count_set(folder, starts) != ERR_OK) {
         return outcome_errno(OUTCOME_IO, errno, "cannot write in %s", folder);
     }
     return OUTCOME_DONE;
@@ -232,7 +174,7 @@ static int mark_here(const struct cluster *c, struct proc_id id, uint64_t starts
 
 /* -- Folders on other machines. -- */
 
-/* The script prints an `enum folder`. */
+/* The script prints an `enum folder`, then the count of starts and the end of the events. */
 static struct machines_job look_job(const struct cluster *c, struct proc_id id)
 {
     struct machines_layout l;
@@ -242,42 +184,123 @@ static struct machines_job look_job(const struct cluster *c, struct proc_id id)
                         "d='%s/%s'\n"
                         "if [ -e \"$d/" STATE_COUNT_FILE "\" ] || [ -e \"$d/" SPINE_FILE "\" ]\n"
                         "then if [ -e \"$d/" WIPED_ABSTAINS_FILE "\" ]; then echo %d\n"
-                        "  elif %s && [ ! -e \"$d/raft\" ] && [ ! -e \"$d/joined\" ] ||\n"
+                        "  elif %s && [ ! -e \"$d/" LOG "\" ] && [ ! -e \"$d/" JOINED "\" ] ||\n"
                         "    { %s && [ ! -e \"$d/" LOGGER_FILE "\" ]; }\n"
-                        "  then echo %d; fi\n"
+                        "  then echo %d; else echo %d; fi\n"
+                        "  head -n 1 \"$d/" STATE_COUNT_FILE "\" 2>/dev/null; echo\n"
+                        "  tail -c %d \"$d/" SPINE_FILE "\" 2>/dev/null; echo\n"
                         /* A disk whose server has died hides its files, and cannot be listed. */
                         "elif ls \"$d\" >/dev/null 2>&1 || ! grep -qF \" $d \" /proc/mounts\n"
                         "then echo %d; fi",
                         l.state, name, FOLDER_ABSTAINS, is_node(c, name) ? "true" : "false",
-                        is_controller(c, name) ? "true" : "false", FOLDER_NO_LOG, FOLDER_EMPTY);
+                        is_controller(c, name) ? "true" : "false", FOLDER_NO_LOG, FOLDER_WHOLE,
+                        DISK_WITNESS_TAIL, FOLDER_EMPTY);
 }
 
 /* Frees the output. */
-static enum folder take_answer(struct shell_output *output)
+static struct look take_answer(struct shell_output *output, struct disk_witness_place reached)
 {
-    const long answer = output->code == 0 && output->n > 0 ? strtol(output->text, NULL, 10) : 0;
+    struct look look = {0};
+    if (output->code == 0 && output->n > 0) {
+        char *rest = NULL;
+        look.folder = (enum folder)strtol(output->text, &rest, 10);
+        look.count = strncmp(rest, "\n\n", 2) != 0 ? disk_witness_count_of(rest) : 0;
+        if (is_old(look.count, disk_witness_last_of(output->text, output->n), reached)) {
+            look.folder = FOLDER_OLD;
+        }
+    }
+
     shell_output_free(output);
-    return (enum folder)answer;
+    return look;
 }
 
-static int mark_there(const struct cluster *c, struct proc_id id, uint64_t starts)
+static int mark_there(const struct cluster *c, struct proc_id id, enum folder folder,
+                      struct marks marks)
 {
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
+    const char *name = topology_name(&c->topology, id);
     struct machines_layout l;
     (void)machines_layout(c, &l);
-    TRY(fetch_rewind(c, id));
 
+    /* A fetch finds its place in an old file of events only while no new ones follow. */
+    TRY(folder == FOLDER_OLD ? fetch_events_of(c, id) : fetch_rewind(c, id));
+
+    static const char aside[] = "rm -f " JOINED " && { [ ! -e " LOG " ] || { rm -rf " OLD_LOG
+                                " && mv " LOG " " OLD_LOG "; }; }";
     const struct machines_job job = machines_job(
         id,
-        "(d='%s/%s'; mkdir -p \"$d\" && cd \"$d\" && touch " WIPED_FILE " %s &&\n"
+        "(d='%s/%s'; mkdir -p \"$d\" && cd \"$d\" && touch count %s %s %s && %s &&\n"
         "echo %" PRIu64 " >count && %s && sync count . && mv count " STATE_COUNT_FILE " &&\n"
         "sync . ..)",
-        l.state, p->name, must_abstain(p) ? WIPED_ABSTAINS_FILE : "", starts + UNFETCHED_STARTS,
+        l.state, name, marks.old ? WIPED_OLD_FILE : "", marks.wiped ? WIPED_FILE : "",
+        marks.abstains ? WIPED_ABSTAINS_FILE : "", marks.sets_log_aside ? aside : "true",
+        disk_witness_starts(c, name) + DISK_WITNESS_LEAP,
         l.units ? "chown -R rehome:rehome ." : "true");
-    return machines_do(c, job, MACHINES_START_MS, "prepare the empty folder", NULL);
+    return machines_do(c, job, MACHINES_START_MS, "prepare its folder", NULL);
 }
 
-/* -- Starting. -- */
+/* -- What is lost. -- */
+
+/* `ret[v]` is the look at the process v. */
+static void look_at(const struct cluster *c, uint64_t procs, struct look ret[PROCS_MAX + 1])
+{
+    struct machines_job jobs[PROCS_MAX];
+    struct disk_witness_place reached[PROCS_MAX];
+    uint32_t n = 0;
+    PROC_SET_EACH (id, procs) {
+        const char *name = topology_name(&c->topology, id);
+        ret[id.v] = (struct look){0};
+        if (disk_witness_starts(c, name) == 0) {
+            continue;
+        }
+
+        if (!backend_of(c)->away) {
+            ret[id.v] = look_here(c, name);
+        } else if (!machines_is_silent(c, id)) {
+            reached[n] = disk_witness_reached(c, name);
+            jobs[n++] = look_job(c, id);
+        }
+    }
+
+    machines_run(c, jobs, n, MACHINES_ASK_MS);
+    for (uint32_t i = 0; i < n; i++) {
+        ret[jobs[i].to.v] = take_answer(&jobs[i].output, reached[i]);
+    }
+}
+
+struct disk_loss disk_loss_survey(const struct cluster *c, uint64_t procs)
+{
+    struct look looks[PROCS_MAX + 1];
+    look_at(c, procs, looks);
+
+    struct disk_loss found = {0};
+    PROC_SET_EACH (id, procs) {
+        found.lost |= looks[id.v].folder != FOLDER_WHOLE ? proc_set_of(id) : 0;
+        found.old |= looks[id.v].folder == FOLDER_OLD ? proc_set_of(id) : 0;
+    }
+    return found;
+}
+
+uint64_t disk_loss_find(const struct cluster *c, uint64_t procs)
+{
+    return disk_loss_survey(c, procs).lost;
+}
+
+uint64_t disk_loss_nodes(const struct cluster *c)
+{
+    return disk_loss_find(c, design_nodes(&c->topology));
+}
+
+void disk_loss_note_starts(const struct cluster *c, uint64_t procs)
+{
+    struct look looks[PROCS_MAX + 1];
+    look_at(c, procs, looks);
+
+    PROC_SET_EACH (id, procs) {
+        disk_witness_note(c, topology_name(&c->topology, id), looks[id.v].count);
+    }
+}
+
+/* -- Voting. -- */
 
 static int make_abstain(const struct cluster *c, struct proc_id id)
 {
@@ -300,34 +323,7 @@ static int make_abstain(const struct cluster *c, struct proc_id id)
     return OUTCOME_DONE;
 }
 
-static int mark_if_lost(const struct cluster *c, struct proc_id id)
-{
-    const char *name = topology_name(&c->topology, id);
-    const bool away = backend_of(c)->away;
-    const uint64_t starts = last_incarnation(c, name);
-    if (starts == 0) {
-        /* A controller side that an edit has added knows as little as one that lost its disk. */
-        return is_controller(c, name) && has_spare(c, name) ? make_abstain(c, id) : OUTCOME_DONE;
-    }
-
-    struct shell_output output = {.code = -1};
-    if (away) {
-        TRY(machines_do(c, look_job(c, id), MACHINES_ASK_MS, "look at the folder", &output));
-    }
-
-    const enum folder folder = away ? take_answer(&output) : look_here(c, name);
-    if (folder == FOLDER_NO_LOG) {
-        return make_abstain(c, id);
-    }
-    if (folder != FOLDER_EMPTY) {
-        return OUTCOME_DONE;
-    }
-
-    outcome_progress("%s has lost its disk, and starts with an empty one", name);
-    return away ? mark_there(c, id, starts) : mark_here(c, id, starts);
-}
-
-static int let_vote(const struct cluster *c, struct proc_id id)
+int disk_loss_let_vote(const struct cluster *c, struct proc_id id)
 {
     const char *name = topology_name(&c->topology, id);
     struct machines_layout l;
@@ -345,57 +341,29 @@ static int let_vote(const struct cluster *c, struct proc_id id)
     return OUTCOME_DONE;
 }
 
-int disk_loss_prepare(const struct cluster *c, struct proc_id id)
+int disk_loss_let_trust(const struct cluster *c, struct proc_id id, uint64_t nodes)
 {
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
-    TRY(mark_if_lost(c, id));
+    const char *name = topology_name(&c->topology, id);
+    char text[32];
+    const int n = snprintf(text, sizeof text, "%" PRIu64, nodes);
 
-    char released[WORKDIR_PATH_MAX];
-    if (access(spare_path(c, p->name, RELEASED, released), F_OK) == 0) {
-        TRY(let_vote(c, id));
-        (void)unlink(released);
+    struct machines_layout l;
+    if (backend_of(c)->away && machines_layout(c, &l)) {
+        const struct machines_job job =
+            machines_job(id,
+                         "(f='%s/%s/" WIPED_TRUSTS_FILE "'; echo %s >\"$f.new\" &&\n"
+                         "chmod 644 \"$f.new\" && mv \"$f.new\" \"$f\")",
+                         l.state, name, text);
+        return machines_do(c, job, MACHINES_ASK_MS, "let the node vote", NULL);
     }
 
-    if (backend_of(c)->away) {
-        return OUTCOME_DONE;
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, WIPED_TRUSTS_FILE, path, sizeof path);
+    if (whole_file_write(path, text, (size_t)n, 0644) != ERR_OK) {
+        return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
-    link_spare(c, p->name, SPINE_FILE);
-    if (p->kind == PROC_FLEET) {
-        link_spare(c, p->name, CALL_LOG_FILE);
-    }
+    owner_inherit(path);
     return OUTCOME_DONE;
-}
-
-/* -- What is lost. -- */
-
-uint64_t disk_loss_find(const struct cluster *c, uint64_t procs)
-{
-    struct machines_job jobs[PROCS_MAX];
-    uint32_t n = 0;
-    uint64_t lost = 0;
-    PROC_SET_EACH (id, procs) {
-        const char *name = topology_name(&c->topology, id);
-        if (last_incarnation(c, name) == 0) {
-            continue;
-        }
-
-        if (!backend_of(c)->away) {
-            lost |= look_here(c, name) != FOLDER_WHOLE ? proc_set_of(id) : 0;
-        } else if (!machines_is_silent(c, id)) {
-            jobs[n++] = look_job(c, id);
-        }
-    }
-
-    machines_run(c, jobs, n, MACHINES_ASK_MS);
-    for (uint32_t i = 0; i < n; i++) {
-        lost |= take_answer(&jobs[i].output) != FOLDER_WHOLE ? proc_set_of(jobs[i].to) : 0;
-    }
-    return lost;
-}
-
-uint64_t disk_loss_nodes(const struct cluster *c)
-{
-    return disk_loss_find(c, design_kind(&c->topology, PROC_NODE));
 }
 
 int disk_loss_release(const struct cluster *c)
@@ -403,7 +371,7 @@ int disk_loss_release(const struct cluster *c)
     const uint64_t lost = disk_loss_nodes(c);
     PROC_SET_EACH (id, lost) {
         char path[WORKDIR_PATH_MAX];
-        spare_path(c, topology_name(&c->topology, id), RELEASED, path);
+        released_path(c, topology_name(&c->topology, id), path);
         if (workdir_write(path, "", 0) != ERR_OK) {
             return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
         }
@@ -411,108 +379,88 @@ int disk_loss_release(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-/* Of these nodes, the one with the longest log; none if the set is empty. */
-static struct proc_id longest_log(const struct cluster_status *s, uint64_t nodes)
+/* -- Starting. -- */
+
+static int mark(const struct cluster *c, struct proc_id id, enum folder folder, struct marks marks)
 {
-    struct proc_id best = {0};
-    PROC_SET_EACH (id, nodes) {
-        if (!proc_id_some(best) || s->procs[id.v - 1].node.last > s->procs[best.v - 1].node.last) {
-            best = id;
-        }
-    }
-    return best;
+    return backend_of(c)->away ? mark_there(c, id, folder, marks) : mark_here(c, id, marks);
 }
 
-/* The standby to recover from, if no voter has kept its disk. Empty voters would ignore its log. */
-static struct proc_id last_copy(const struct cluster_status *s, uint64_t lost)
+/* Whether the old log of a node may be the best that is left. Otherwise the node is safer without
+ * it: a log from just after a recovery would make it the only voter. */
+static bool may_need_old_log(const struct cluster *c, struct proc_id id)
 {
-    if ((s->members.voters & ~lost) != 0) {
-        return (struct proc_id){0};
-    }
-    return longest_log(s, s->members.standbys & ~lost);
+    const uint64_t others = design_nodes(&c->topology) & ~proc_set_of(id);
+    return others == 0 || disk_loss_find(c, others) != 0;
 }
 
-static void tell_cost(const struct topology *t, uint64_t voters, uint64_t lost)
+/* `released`: a recovery may have been made from the node's log. */
+static int mark_if_lost(const struct cluster *c, struct proc_id id, bool released)
 {
-    char names[MEMBERS_NAMES_LEN], others[MEMBERS_NAMES_LEN];
-    if ((voters & ~lost) == 0) {
-        outcome_progress("every voter lost its disk, so the log is gone; a backup brings the "
-                         "forwards and settings back");
-        outcome_advice("next:", "rehome raft restore FILE");
-        return;
+    const char *name = topology_name(&c->topology, id);
+    const bool away = backend_of(c)->away;
+    if (disk_witness_starts(c, name) == 0) {
+        /* A controller side that an edit has added knows as little as one that lost its disk. */
+        const bool added = is_controller(c, name) && disk_witness_exists(c, name);
+        return added ? make_abstain(c, id) : OUTCOME_DONE;
     }
 
-    outcome_progress("%s lost %s, so writes that had not reached %s are gone",
-                     members_names(t, lost, names),
-                     plural_of(members_count(lost), "its disk", "their disks"),
-                     members_names(t, voters & ~lost, others));
-}
+    const struct disk_witness_place reached = disk_witness_reached(c, name);
+    struct shell_output output = {.code = -1};
+    if (away) {
+        TRY(machines_do(c, look_job(c, id), MACHINES_ASK_MS, "look at the folder", &output));
+    }
 
-int disk_loss_regain_quorum(const struct cluster *c, const struct cluster_status *s)
-{
-    const uint64_t lost = disk_loss_nodes(c);
-    uint64_t voting = s->members.voters & ~lost;
-    if (members_majority(s->members, voting) || proc_id_some(last_copy(s, lost))) {
+    const enum folder folder = (away ? take_answer(&output, reached) : look_here(c, name)).folder;
+    struct marks marks = {.wiped = true, .abstains = is_node(c, name) || is_controller(c, name)};
+    switch (folder) {
+    case FOLDER_WHOLE:
+    case FOLDER_ABSTAINS:
         return OUTCOME_DONE;
+    case FOLDER_NO_LOG:
+        return make_abstain(c, id);
+    case FOLDER_EMPTY:
+        outcome_progress("%s has lost its disk, and starts with an empty one", name);
+        return mark(c, id, folder, marks);
+    case FOLDER_OLD:
+        outcome_progress("the folder of %s is an old copy, so its disk counts as lost", name);
+        marks.old = true;
+        marks.sets_log_aside = is_node(c, name) && !released && !may_need_old_log(c, id);
+        return mark(c, id, folder, marks);
     }
+    UNREACHABLE("every state of a folder is handled");
+}
 
-    tell_cost(&c->topology, s->members.voters, lost);
-    PROC_SET_EACH (id, s->members.voters & lost) {
-        const bool up = s->procs[id.v - 1].state == CLUSTER_STATUS_UP;
-        if (up && !members_majority(s->members, voting)) {
-            TRY(let_vote(c, id));
-            voting |= proc_set_of(id);
-        }
+int disk_loss_prepare(const struct cluster *c, struct proc_id id)
+{
+    char path[WORKDIR_PATH_MAX];
+    const bool released =
+        access(released_path(c, topology_name(&c->topology, id), path), F_OK) == 0;
+    TRY(mark_if_lost(c, id, released));
+
+    if (released) {
+        TRY(disk_loss_let_vote(c, id));
+        (void)unlink(path);
+    }
+    if (!backend_of(c)->away) {
+        disk_witness_link(c, id);
     }
     return OUTCOME_DONE;
 }
 
-void disk_loss_explain_wait(const struct cluster *c, const struct cluster_status *s)
+int disk_loss_accept_restored(const struct cluster *c)
 {
-    uint64_t up = 0;
-    PROC_SET_EACH (id, s->members.voters) {
-        up |= s->procs[id.v - 1].state == CLUSTER_STATUS_UP ? proc_set_of(id) : 0;
-    }
-    if (proc_id_some(s->leader) || up == s->members.voters || !members_majority(s->members, up)) {
-        return;
-    }
-
-    const uint64_t lost = disk_loss_nodes(c);
-    const uint64_t awaited = s->members.voters & ~up & ~lost;
-    if (awaited == 0 || members_majority(s->members, up & ~lost)) {
-        return;
-    }
-
     const struct topology *t = &c->topology;
-    char empty[MEMBERS_NAMES_LEN], absent[MEMBERS_NAMES_LEN], next[ADVICE_MAX];
-    outcome_progress("the cluster waits for %s, which may have the only copy of some writes; %s "
-                     "lost %s, and will not vote before that",
-                     members_names(t, awaited, absent), members_names(t, up & lost, empty),
-                     plural_of(members_count(up & lost), "its disk", "their disks"));
-
-    snprintf(next, sizeof next, "rehome start %s", topology_name(t, proc_set_first(awaited)));
-    outcome_advice("next:", next);
-    snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, longest_log(s, up)));
-    outcome_advice("or, to give those writes up:", next);
-}
-
-int disk_loss_check_quorum(const struct cluster *c, const struct cluster_status *s)
-{
-    const bool led = proc_id_some(s->leader) && s->nodes_up * 2 > s->nodes;
-    if (led || s->members.standbys == 0) {
-        return OUTCOME_DONE;
+    const uint64_t old = disk_loss_survey(c, proc_set_all(t)).old;
+    PROC_SET_EACH (id, proc_set_all(t) & ~old) {
+        if (script_has_disk(topology_proc_of(t, id))) {
+            return OUTCOME_DONE;
+        }
     }
 
-    const struct proc_id standby = last_copy(s, disk_loss_nodes(c));
-    if (!proc_id_some(standby)) {
-        return OUTCOME_DONE;
+    outcome_progress("every folder is an old copy, so the cluster goes on from there");
+    PROC_SET_EACH (id, old) {
+        TRY(mark(c, id, FOLDER_OLD, (struct marks){.wiped = false}));
     }
-
-    const char *name = topology_name(&c->topology, standby);
-    char next[ADVICE_MAX];
-    snprintf(next, sizeof next, "rehome raft recover %s", name);
-    return outcome_error(OUTCOME_UNREACHABLE, next,
-                         "every voter lost its disk, so none can lead. The standby %s still has "
-                         "the log",
-                         name);
+    return OUTCOME_DONE;
 }

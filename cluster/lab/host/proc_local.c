@@ -25,7 +25,7 @@
 #define POLL_MS      5
 #define PID_TEXT_MAX (WORKDIR_PATH_MAX + 64)
 /* A process has a copy of its pid file outside its folder. While it still runs, the folder may be
- * wiped, or hidden by the death of its disk's server. */
+ * wiped, replaced by a copy, or hidden by the death of its disk's server. */
 #define SPARE_PID_FILE "pid.%s"
 
 /* The daemons that this program started: where their logs began, and how they ended. */
@@ -166,14 +166,15 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
     char path[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, "pid", path, sizeof path);
     const enum proc_state state = proc_local_read(c, path, ret);
-    if (ret->pid > 0) {
+    if (state != PROC_STATE_DEAD) {
         return state;
     }
 
+    struct proc_pid running;
     workdir_path(c, path, sizeof path, SPARE_PID_FILE, name);
-    const enum proc_state spare = proc_local_read(c, path, ret);
-    if (spare == PROC_STATE_DEAD) {
-        *ret = (struct proc_pid){0};
+    const enum proc_state spare = proc_local_read(c, path, &running);
+    if (spare != PROC_STATE_DEAD) {
+        *ret = running;
     }
     return spare;
 }

@@ -10,7 +10,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/disk_budget.h"
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_quorum.h"
 #include "cluster/lab/host/firewall.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/page_server.h"
@@ -252,6 +252,7 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
 
 static int start_nodes(struct operator_client *o, const struct cluster *c)
 {
+    TRY(disk_loss_accept_restored(c));
     const uint64_t lost = disk_loss_nodes(c);
     TRY(start_kind(c, PROC_NODE, SIDE_NONE));
     if (lost == 0) {
@@ -259,16 +260,16 @@ static int start_nodes(struct operator_client *o, const struct cluster *c)
     }
 
     /* Only the nodes that have kept their logs know the members. */
-    PROC_SET_EACH (id, design_kind(&c->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(&c->topology)) {
         TRY(injection_wait_answer(o, c, id, true));
     }
     TRY(check_none_exited(c));
 
     struct cluster_status *s = memory_new(1, sizeof *s);
     status_poll_run(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
-    int code = disk_loss_check_quorum(c, s);
+    int code = disk_quorum_check(c, s);
     if (code == OUTCOME_DONE) {
-        code = disk_loss_regain_quorum(c, s);
+        code = disk_quorum_regain(c, s);
     }
     free(s);
     return code;
@@ -638,8 +639,10 @@ static int start_processes(const struct cluster_run_options *options, struct clu
                    "it was printed, and the cluster works all the same");
     }
 
-    /* Its first events are the proof that a process had a disk (disk_loss.h). */
-    return backend_fetch(c, false);
+    /* Its first events are the proof that a process had a disk (disk_witness.h). */
+    TRY(backend_fetch(c, false));
+    disk_loss_note_starts(c, proc_set_all(&c->topology));
+    return OUTCOME_DONE;
 }
 
 static int start_prepared(const struct cluster_run_options *options, struct cluster *c,

@@ -30,7 +30,7 @@
 
 static uint64_t nodes_of(const struct rebuild *r)
 {
-    return design_kind(&r->cluster->topology, PROC_NODE);
+    return design_nodes(&r->cluster->topology);
 }
 
 void rebuild_survey(struct rebuild *r)

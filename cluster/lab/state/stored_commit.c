@@ -2,6 +2,7 @@
 
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_witness.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
@@ -70,7 +71,7 @@ static int begin_afresh(const struct cluster *c, const char *name)
     if (exists(left) && whole_file_rename(left, aside) != ERR_OK) {
         return failed("move", left);
     }
-    TRY(disk_loss_introduce(c, name));
+    TRY(disk_witness_introduce(c, name));
 
     if (!machines_known(c)) {
         return OUTCOME_DONE;

@@ -3,6 +3,7 @@
 #include "cluster/lab/host/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
@@ -167,17 +168,6 @@ static int read_node(struct reading *r, struct proc_id id)
     return read_log(r, id, copy, folder);
 }
 
-static uint64_t nodes_of(const struct topology *t)
-{
-    uint64_t nodes = 0;
-    PROC_SET_EACH (id, proc_set_all(t)) {
-        if (topology_proc_of(t, id)->kind == PROC_NODE) {
-            nodes |= proc_set_of(id);
-        }
-    }
-    return nodes;
-}
-
 static int read_nodes(struct reading *r, uint64_t nodes)
 {
     TRY(read_carried(r));
@@ -203,7 +193,7 @@ static int read_nodes(struct reading *r, uint64_t nodes)
 
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 {
-    return stored_logs_read_some(c, nodes_of(&c->topology), ret);
+    return stored_logs_read_some(c, design_nodes(&c->topology), ret);
 }
 
 int stored_logs_read_some(const struct cluster *c, uint64_t nodes, struct stored_logs **ret)
@@ -240,7 +230,7 @@ void stored_logs_free(struct stored_logs **logs)
 bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t)
 {
     return members_majority(logs->newest.members, logs->read) ||
-           (logs->read | logs->empty) == nodes_of(t);
+           (logs->read | logs->empty) == design_nodes(t);
 }
 
 const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,

@@ -12,8 +12,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#define COUNT_MAX (1u << 30) /* no process starts that often: a higher number is damage */
-
 static enum err read_count(int dir, uint64_t *ret_count)
 {
     int fd = openat(dir, STATE_COUNT_FILE, O_RDONLY | O_CLOEXEC);
@@ -29,7 +27,8 @@ static enum err read_count(int dir, uint64_t *ret_count)
         return ERR_IO;
     }
 
-    if (sscanf(text, "%" SCNu64, ret_count) != 1 || *ret_count == 0 || *ret_count >= COUNT_MAX) {
+    if (sscanf(text, "%" SCNu64, ret_count) != 1 || *ret_count == 0 ||
+        *ret_count >= STATE_COUNT_MAX) {
         return ERR_CORRUPT;
     }
     return ERR_OK;
@@ -69,7 +68,7 @@ enum err state_count_start(const char *dir, struct incarnation *ret_incarnation)
     log_line(LOG_ERROR, "event=state_unusable path=%s/" STATE_COUNT_FILE " reason=\"%s\"", dir,
              err == ERR_CORRUPT ? "it cannot be read as a count of starts" : strerror(errno));
     if (err == ERR_CORRUPT) {
-        /* Suggest half the Unix time: higher than any real count, and still below COUNT_MAX. */
+        /* Suggest half the Unix time: higher than any real count, and still below STATE_COUNT_MAX. */
         log_next("echo %lld >'%s/" STATE_COUNT_FILE "'", (long long)time(NULL) / 2,
                  log_quote(dir).text);
     }

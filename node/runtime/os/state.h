@@ -8,6 +8,7 @@
 #include <stdbool.h>
 
 #define STATE_COUNT_FILE "incarnation"
+#define STATE_COUNT_MAX  (1u << 30) /* no process starts that often: a higher number is damage */
 
 /* Increment the number in DIR/incarnation, which counts the starts of the process. The new number
  * is on disk before it is returned.

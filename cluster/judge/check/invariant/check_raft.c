@@ -5,6 +5,7 @@
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/wiped.h"
 
 #include <stdlib.h>
 
@@ -105,7 +106,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
     int64_t applied[PROCS_MAX + 1] = {0};
     bool corrupted[PROCS_MAX + 1] = {
         false}; /* its log was corrupted, so it may restart with an empty one */
-    bool empty[PROCS_MAX + 1] = {false}; /* it has said that it starts without its log */
+    bool empty[PROCS_MAX + 1] = {false}; /* it starts without its log, or with an old one */
     int64_t first_term = 0; /* an emptied node begins at most here: at 1, or with a carried state */
     uint64_t terms = 0;
     uint64_t indices = 0;
@@ -123,6 +124,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
 
         if (e->kind == EVENT_PROCESS_START) {
             applied[e->proc.v] = 0; /* a restart replays the log, but must keep the term */
+            empty[e->proc.v] = empty[e->proc.v] || wiped_is_start(e);
         } else if (e->kind == EVENT_RAFT_EMPTY) {
             empty[e->proc.v] = true;
         } else if (e->kind == EVENT_RAFT_STATE) {

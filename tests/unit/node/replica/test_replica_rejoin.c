@@ -1,6 +1,8 @@
 /* A node that has lost its disk. */
 #include "node/replica/replica_rejoin.h"
 
+#include "node/base/proc_set.h"
+#include "node/replica/replica_members.h"
 #include "tests/unit/support/sim_cluster.h"
 #include "tests/unit/unit.h"
 
@@ -107,4 +109,50 @@ TEST(test_replica_rejoin__it_gets_a_log_that_the_leader_believes_it_has)
         sim_cluster_settles(c);
         sim_cluster_free(c);
     }
+}
+
+TEST(test_replica_rejoin__it_votes_again_under_steady_writes_with_a_slow_disk)
+{
+    struct sim_cluster *c = cluster();
+    const struct replica *wiped = wipe(c);
+    sim_cluster_faults(c, WIPED, (struct sim_disk_faults){.slow = duration_ms(300)});
+    commit_without_it(c);
+    const uint64_t barrier = wiped->rejoin.committed;
+
+    for (int i = 0; i < 200 && replica_rejoin_abstains(wiped); i++) {
+        (void)sim_cluster_submit(c);
+        sim_cluster_run(c, 50);
+    }
+
+    assert_false(replica_rejoin_abstains(wiped));
+    assert_true(replica_stored(wiped) >= barrier);
+    sim_cluster_free(c);
+}
+
+TEST(test_replica_rejoin__it_elects_the_node_that_it_trusts_and_no_removed_one)
+{
+    struct sim_cluster *c = cluster();
+    sim_cluster_kill(c, OTHER, false, true);
+    const char *why = NULL;
+    while (replica_members_step(c->nodes[FIRST].replica, c->nodes[OTHER].id, MEMBERSHIP_SPARE,
+                                &why) == REASON_BUSY) {
+        sim_cluster_run(c, 100);
+    }
+    sim_cluster_write(c, 5);
+
+    /* OTHER has not heard of its removal, and would lead with one more vote. */
+    sim_cluster_kill(c, FIRST, false, true);
+    struct replica *wiped = wipe(c);
+    replica_rejoin_trust(wiped, proc_set_of(c->nodes[FIRST].id));
+    assert_int_equal(sim_cluster_start(c, OTHER), ERR_OK);
+    assert_false(sim_cluster_until(c, sim_cluster_has_leader, 5000));
+
+    assert_int_equal(sim_cluster_start(c, FIRST), ERR_OK);
+    assert_true(sim_cluster_until(c, sim_cluster_has_leader, 5000));
+    assert_int_equal(sim_cluster_leader(c), FIRST);
+
+    commit_without_it(c);
+    sim_cluster_run(c, 200);
+    assert_false(replica_rejoin_abstains(wiped));
+    sim_cluster_free(c);
 }

@@ -1,0 +1,194 @@
+#include "cluster/lab/host/disk_quorum.h"
+
+#include "node/base/design.h"
+#include "node/base/plural.h"
+#include "node/base/proc_set.h"
+
+#include <stdio.h>
+
+static struct disk_loss survey(const struct cluster *c)
+{
+    return disk_loss_survey(c, design_nodes(&c->topology));
+}
+
+static uint64_t answering(const struct topology *t, const struct cluster_status *s)
+{
+    uint64_t up = 0;
+    PROC_SET_EACH (id, design_nodes(t)) {
+        up |= s->procs[id.v - 1].state == CLUSTER_STATUS_UP ? proc_set_of(id) : 0;
+    }
+    return up;
+}
+
+static uint64_t longest(const struct cluster_status *s, uint64_t nodes)
+{
+    const struct proc_id best = cluster_status_longest_log(s, nodes);
+    return proc_id_some(best) ? s->procs[best.v - 1].node.last : 0;
+}
+
+/* -- The decision. -- */
+
+/* The nodes that may know more than those that have answered. One lost voter may have promoted a
+ * standby behind the back of the others. Several may have made any node a voter. */
+static uint64_t witnesses(const struct topology *t, struct members m, struct disk_loss loss)
+{
+    const uint64_t members = m.voters | m.standbys;
+    const bool several = members_count(members & loss.lost) > 1;
+    const uint64_t kept = (several ? design_nodes(t) : members) & ~loss.lost;
+
+    /* Without a surviving voter, an old log is better than none. */
+    return (m.voters & ~loss.lost) == 0 ? kept | loss.old : kept;
+}
+
+struct disk_quorum_plan disk_quorum_plan(const struct topology *t, const struct cluster_status *s,
+                                         struct disk_loss loss)
+{
+    const struct members m = s->members;
+    const uint64_t up = answering(t, s);
+    const uint64_t survivors = m.voters & ~loss.lost;
+    if (members_majority(m, survivors)) {
+        const bool enough = members_majority(m, survivors & up);
+        return (struct disk_quorum_plan){.awaited = enough ? 0 : survivors & ~up};
+    }
+
+    struct disk_quorum_plan plan = {.awaited = witnesses(t, m, loss) & ~up};
+    if (plan.awaited == 0 && survivors == 0) {
+        plan.standby = cluster_status_longest_log(s, m.standbys & ~loss.lost);
+    }
+    if (plan.awaited != 0 || proc_id_some(plan.standby)) {
+        return plan;
+    }
+
+    /* With no more than a majority, a leader needs the vote of every survivor, and so has the
+     * newest log that is left. */
+    plan.trusted = survivors;
+    for (uint64_t left = m.voters & loss.lost & up;
+         !members_majority(m, plan.trusted | plan.trusting);) {
+        const uint64_t next = proc_set_of(cluster_status_longest_log(s, left)) & left;
+        if (next == 0) {
+            break;
+        }
+
+        left &= ~next;
+        if (longest(s, next) < longest(s, plan.trusted)) {
+            plan.trusting |= next;
+        } else {
+            plan.released |= next;
+            plan.trusted |= next;
+        }
+    }
+    return plan;
+}
+
+/* -- Carrying it out. -- */
+
+static void tell_cost(const struct topology *t, const struct cluster_status *s, uint64_t lost)
+{
+    /* A command decides after each node that it starts. */
+    static uint64_t told;
+    if ((lost & ~told) == 0) {
+        return;
+    }
+    told |= lost;
+
+    const uint64_t survivors = s->members.voters & ~lost;
+    if (survivors == 0) {
+        outcome_progress("every voter lost its disk, so the log is gone, but for any old copy; a "
+                         "backup brings the forwards and settings back");
+        outcome_advice("next:", "rehome raft restore FILE");
+        return;
+    }
+
+    char names[MEMBERS_NAMES_LEN], others[MEMBERS_NAMES_LEN];
+    const char *disks = plural_of(members_count(lost), "its disk", "their disks");
+    members_names(t, lost, names);
+    members_names(t, survivors, others);
+    if (members_majority(s->members, lost)) {
+        outcome_progress("%s lost %s, so writes that had not reached %s are gone", names, disks,
+                         others);
+    } else {
+        outcome_progress("%s lost %s, but every write had reached %s", names, disks, others);
+    }
+}
+
+int disk_quorum_regain(const struct cluster *c, const struct cluster_status *s)
+{
+    const struct disk_loss loss = survey(c);
+    const struct disk_quorum_plan plan = disk_quorum_plan(&c->topology, s, loss);
+    if ((plan.released | plan.trusting) == 0) {
+        return OUTCOME_DONE;
+    }
+    tell_cost(&c->topology, s, loss.lost & s->members.voters);
+
+    /* An earlier decision may have chosen other nodes. */
+    const uint64_t others = answering(&c->topology, s) & ~plan.released & ~plan.trusting;
+    PROC_SET_EACH (id, loss.lost & others) {
+        TRY(disk_loss_let_trust(c, id, 0));
+    }
+
+    PROC_SET_EACH (id, plan.released | plan.trusting) {
+        /* Releases up to 1.3 neither report that they abstain, nor know of trust. */
+        if (proc_set_has(plan.trusting, id) && s->procs[id.v - 1].node.abstains) {
+            TRY(disk_loss_let_trust(c, id, plan.trusted));
+        } else {
+            TRY(disk_loss_let_vote(c, id));
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Telling the operator. -- */
+
+void disk_quorum_explain_wait(const struct cluster *c, const struct cluster_status *s)
+{
+    const struct topology *t = &c->topology;
+    const uint64_t up = answering(t, s) & s->members.voters;
+    if (proc_id_some(s->leader) || !members_majority(s->members, up)) {
+        return;
+    }
+
+    const struct disk_loss loss = survey(c);
+    const uint64_t awaited = disk_quorum_plan(t, s, loss).awaited;
+    const uint64_t lost = up & loss.lost;
+    if (awaited == 0) {
+        return;
+    }
+
+    char empty[MEMBERS_NAMES_LEN], absent[MEMBERS_NAMES_LEN], next[ADVICE_MAX];
+    outcome_progress("the cluster waits for %s, which may have the only copy of some writes; %s "
+                     "lost %s, and will not vote before that",
+                     members_names(t, awaited, absent), members_names(t, lost, empty),
+                     plural_of(members_count(lost), "its disk", "their disks"));
+
+    snprintf(next, sizeof next, "rehome start %s", topology_name(t, proc_set_first(awaited)));
+    outcome_advice("next:", next);
+
+    const uint64_t logs = answering(t, s) & (s->members.voters | s->members.standbys);
+    const uint64_t kept = logs & ~loss.lost;
+    const struct proc_id best = cluster_status_longest_log(s, kept != 0 ? kept : logs);
+    if (proc_id_some(best)) {
+        snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, best));
+        outcome_advice("or, to give those writes up:", next);
+    }
+}
+
+int disk_quorum_check(const struct cluster *c, const struct cluster_status *s)
+{
+    const bool led = proc_id_some(s->leader) && s->nodes_up * 2 > s->nodes;
+    if (led || s->members.standbys == 0) {
+        return OUTCOME_DONE;
+    }
+
+    const struct proc_id standby = disk_quorum_plan(&c->topology, s, survey(c)).standby;
+    if (!proc_id_some(standby)) {
+        return OUTCOME_DONE;
+    }
+
+    const char *name = topology_name(&c->topology, standby);
+    char next[ADVICE_MAX];
+    snprintf(next, sizeof next, "rehome raft recover %s", name);
+    return outcome_error(OUTCOME_UNREACHABLE, next,
+                         "every voter lost its disk, so none can lead. The standby %s still has "
+                         "the log",
+                         name);
+}

@@ -1,0 +1,156 @@
+#!/usr/bin/env bats
+# A folder that is put back from a copy counts as a lost disk (wiped.bats), unless all are put back together.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    rehome_daemons
+    procs=$REHOME_HOME/clusters/small/proc
+    copies=$BATS_TEST_TMPDIR/copies
+    mkdir "$copies"
+}
+
+teardown() {
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+rehome() { "$REHOME" "$@"; }
+up() { rehome up --topology small --calls-per-second 0 "$@"; }
+healthy() { rehome wait healthy --timeout 60s --quiet; }
+forwards_to() { [[ "$(rehome forward 1040 1049 2>&1)" == *"forward 1040 $1"* ]]; }
+
+# The files of a running process come and go.
+copy() {
+    local name
+    for name; do eventually 10 cp -a "$procs/$name" "$copies/"; done
+}
+
+put_back() {
+    local name
+    for name; do
+        rm -r "${procs:?}/$name"
+        cp -a "$copies/$name" "$procs/"
+    done
+}
+
+# Only pub and sub1 get a forward, and then no node runs.
+write_without_sub2() {
+    rehome kill sub2 --no-wait --quiet
+    eventually 30 rehome forward 1040 1041 --quiet
+    rehome kill pub sub1 --no-wait --quiet
+}
+
+waits_for_pub() {
+    run -0 rehome start sub1 sub2 --no-wait
+    [[ "$output" == *"sub1 is an old copy"*"waits for pub"* ]]
+    run -75 rehome wait 'nodes[2].raft.state == leader' --timeout "$1"
+
+    rehome start pub --quiet
+    healthy
+    forwards_to 1041
+}
+
+@test "a node from an earlier start waits for the others, and the run passes" {
+    up --quiet
+    rehome kill sub1 --how stop --no-wait --quiet
+    copy sub1
+    rehome start sub1 --quiet
+    write_without_sub2
+    put_back sub1
+
+    waits_for_pub 12s # longer than the bound of LIVE-2
+    [ -d "$procs/sub1/raft.old-copy" ]
+    run -0 rehome down --verdict
+    [[ "$output" == *"sub1 came back with an old disk"* ]]
+}
+
+@test "a copy from earlier in the last start is old too, even after a look at the run" {
+    up --quiet
+    copy sub1
+    write_without_sub2
+    put_back sub1
+    rehome check >/dev/null || true
+    waits_for_pub 2s
+}
+
+@test "a copy over the files of the folder is old too" {
+    up --quiet
+    rehome kill sub1 --no-wait --quiet
+    copy sub1
+    rehome start sub1 --quiet
+    write_without_sub2
+    cp -a "$copies/sub1/." "$procs/sub1"
+    waits_for_pub 2s
+}
+
+@test "a start that is killed before its first event leaves no old folder" {
+    up --quiet
+    rehome kill sub1 --no-wait --quiet
+    echo 2 >"$procs/sub1/incarnation"
+
+    run -0 rehome start sub1
+    [[ "$output" != *"old copy"* && ! -e "$procs/sub1/raft.old-copy" ]]
+}
+
+@test "all folders, or those of all nodes, start together with what they held" {
+    up --quiet
+    rehome forward 1040 1041 --quiet
+    rehome down --no-report --quiet
+    copy pub sub1 sub2 pga pgb icma fleet recorder
+    up --quiet
+    forwards_to 1041
+    rehome down --no-report --quiet
+
+    put_back pub sub1 sub2 pga pgb icma fleet recorder
+    run -0 up
+    [[ "$output" == *"every folder is an old copy"* && "$output" != *"lost"* ]]
+    [ "$(cat "$procs/pga/incarnation")" -gt 2 ]
+    forwards_to 1041
+
+    rehome kill pub sub1 sub2 --no-wait --quiet
+    put_back pub sub1 sub2
+    rehome heal --quiet
+    healthy
+    forwards_to 1041
+}
+
+@test "a recovery keeps the log of a survivor whose folder is old" {
+    up --quiet
+    rehome forward 1040 1041 --node sub2 --quiet
+    rehome kill sub2 --how stop --no-wait --quiet
+    copy sub2
+    rehome start sub2 --quiet
+    rehome kill pub sub1 sub2 --no-wait --quiet
+    put_back sub2
+
+    rehome raft recover sub2 --yes --quiet
+    rehome start pub sub1 --quiet
+    healthy
+    forwards_to 1041
+}
+
+# bats test_tags=long
+@test "an old PG side and an old controller side lose no record, and repeat no epoch" {
+    sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    rehome up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet
+    more_records() { rehome wait "icm[0].tcd_rows >= $(rehome status --json | jq '.icm[1].tcd_rows + 5')" --timeout 60s --quiet; }
+
+    for name in pga icma; do
+        more_records
+        copy "$name"
+        rehome kill pg:active --for 1s --quiet
+        more_records
+        rehome kill icma icmb pga pgb --no-wait --quiet
+        put_back "$name"
+
+        run -0 rehome start icma pga pgb --no-wait
+        [[ "$output" == *"$name is an old copy"* ]]
+        rehome start icmb --quiet
+        healthy
+    done
+
+    more_records
+    rehome down --verdict
+}
