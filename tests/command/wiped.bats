@@ -109,7 +109,7 @@ up_with_a_spare() {
     run -75 rehome wait 'nodes[0].raft.state == leader' --timeout 2s
     [[ "$(rehome raft)" =~ sub1\ +abstains && "$(rehome status)" =~ subscriber\ +abstains ]]
     run -1 --separate-stderr rehome status --json
-    jq_true '[.nodes[].raft.abstains] == [false, true, null]' <<<"$output"
+    jq_true '[.nodes[].raft.abstains] == [null, true, null]' <<<"$output"
 
     rehome start sub2 --quiet
     healthy

@@ -70,8 +70,7 @@ json_t *raft_show_json(const struct cluster_status *s, const struct cluster_stat
     char hash[RAFT_SHOW_HASH_LEN];
     const struct msg_op_follower *f = raft_show_progress(s, p);
     const int64_t stored = raft_show_stored(s, p);
-    const bool known = p->state == CLUSTER_STATUS_UP && !s->recorded;
-    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?, s:o?, s:o?}",
+    return json_pack("{s:s, s:I, s:I, s:I, s:I, s:I, s:s?, s:b, s:s, s:s?, s:o?, s:o?, s:o*}",
                      "state", raft_show_word(p), "term", (json_int_t)p->node.term, "commit",
                      (json_int_t)p->node.commit, "applied", (json_int_t)p->node.applied, "trails",
                      (json_int_t)raft_show_trails(s, p), "snapshot", (json_int_t)p->node.snapshot,
@@ -80,5 +79,5 @@ json_t *raft_show_json(const struct cluster_status *s, const struct cluster_stat
                      f != NULL ? progress_text((enum progress)f->progress) : NULL, "match",
                      f != NULL ? json_integer((json_int_t)f->match) : NULL, "stored",
                      stored >= 0 ? json_integer(stored) : NULL, "abstains",
-                     known ? json_boolean(p->node.abstains) : NULL);
+                     p->node.abstains ? json_true() : NULL);
 }
