@@ -11,6 +11,7 @@
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "node/base/checksum.h"
+#include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/os/whole_file.h"
@@ -98,13 +99,25 @@ static json_t *content_json(const struct rescue *r, struct registry_era at)
                      (int)r->content.settings_n);
 }
 
+/* If every node that answers has lost its disk, the user may go on from what one of them has. */
+static uint64_t accepted_logs(const struct rescue *r)
+{
+    const uint64_t answering = r->rebuild.answering;
+    const uint64_t chosen = proc_set_of(r->survivor) & answering;
+    const struct members m = r->rebuild.status.members;
+    if (chosen == 0 || (answering & (m.voters | m.standbys) & ~disk_loss_nodes(r->c)) != 0) {
+        return 0;
+    }
+    return chosen;
+}
+
 static int read_logs(struct rescue *r)
 {
     if (r->logs != NULL) {
         stored_logs_free(&r->logs);
     }
 
-    TRY(stored_logs_read(r->c, &r->logs));
+    TRY(stored_logs_read_some(r->c, design_nodes(&r->c->topology), accepted_logs(r), &r->logs));
     if (r->logs->newest.snapshot == NULL) {
         return OUTCOME_DONE;
     }
@@ -338,7 +351,7 @@ static int read_survivor(struct rescue *r)
     const char *name = name_of(r, r->survivor);
     struct stored_logs *own = NULL;
     TRY(read_logs(r));
-    TRY(stored_logs_read_some(r->c, proc_set_of(r->survivor), &own));
+    TRY(stored_logs_read_some(r->c, proc_set_of(r->survivor), accepted_logs(r), &own));
 
     int code = OUTCOME_DONE;
     if ((own->unreadable | own->unreached) != 0) {

@@ -23,6 +23,7 @@
 struct reading {
     const struct cluster *cluster;
     uint64_t roster;
+    uint64_t accepted;         /* their logs count although they abstain */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
     struct stored_logs *logs;
@@ -133,7 +134,8 @@ static int read_node(struct reading *r, struct proc_id id)
     }
 
     /* The log of a node that abstains may lack entries that it has acknowledged. */
-    const bool abstains = state_marker_exists(copy, WIPED_ABSTAINS_FILE);
+    const bool abstains =
+        state_marker_exists(copy, WIPED_ABSTAINS_FILE) && !proc_set_has(r->accepted, id);
     const bool has_vote = raft_disk_has_vote(folder) && !abstains;
     const struct raft_era_node node = {.topology = &r->cluster->topology,
                                        .self = id,
@@ -193,13 +195,16 @@ static int read_nodes(struct reading *r, uint64_t nodes)
 
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 {
-    return stored_logs_read_some(c, design_nodes(&c->topology), ret);
+    return stored_logs_read_some(c, design_nodes(&c->topology), 0, ret);
 }
 
-int stored_logs_read_some(const struct cluster *c, uint64_t nodes, struct stored_logs **ret)
+int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
+                          struct stored_logs **ret)
 {
-    struct reading r = {
-        .cluster = c, .roster = roster_hash(&c->topology), .logs = memory_new(1, sizeof *r.logs)};
+    struct reading r = {.cluster = c,
+                        .roster = roster_hash(&c->topology),
+                        .accepted = accepted,
+                        .logs = memory_new(1, sizeof *r.logs)};
     const int code = read_nodes(&r, nodes);
     state_copy_remove(c);
     if (code != OUTCOME_DONE) {

@@ -131,6 +131,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             if (terms++ == 0) {
                 first_term = max(event_raft_state_term(e), INT64_C(1));
             }
+
             bool fresh_log = event_raft_state_term(e) <= first_term &&
                              (corrupted[e->proc.v] || members_of(history_members(h, e->at.us),
                                                                  e->proc) == MEMBERSHIP_SPARE);
