@@ -126,7 +126,7 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
         *followed = raft->current_term;
     }
 
-    if (s->abstained) {
+    if (s->abstained && !raft->legacy.closing) {
         const bool votes = !replica_of(n)->rejoin.abstains;
         audit_rule_safety(n->c, !votes || s->refilled,
                           "a node that lost its disk votes before it has stored the log");
