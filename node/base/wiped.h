@@ -19,7 +19,7 @@
  * the marker when it has stored safe ones. An operator does so earlier to give up its partner. */
 #define WIPED_ABSTAINS_FILE "abstains"
 /* There is no majority without a node that abstains. The file holds, as a decimal number, the set
- * of nodes that it may vote for. The node removes it at each start, and the command decides anew. */
+ * of nodes that it may vote for. The node removes it at each start, so the command decides anew. */
 #define WIPED_TRUSTS_FILE "trusts"
 
 #define WIPED_START_TEXT "wiped"         /* of that first process_start */

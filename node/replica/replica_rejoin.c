@@ -49,7 +49,7 @@ static bool is_from_current_leader(const struct replica *r, const struct raft_me
 }
 
 /* Whether the node has stored the leader's log up to the new entry, and so all that it may have
- * acknowledged before the loss. Later entries do not matter: a slow disk may never have them all. */
+ * acknowledged before the loss. A slow disk may never catch up with the later entries. */
 static bool has_log(const struct replica *r, const struct raft_append_entries *m)
 {
     const bool matches = m->prev_log_index >= r->rejoin.committed &&

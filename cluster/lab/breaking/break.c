@@ -579,7 +579,7 @@ static int await_return(struct work *w, struct proc_id target, bool wake)
     return end_rot(w, name);
 }
 
-/* A node without its disk may be needed for a majority, and the return of any node can show that. */
+/* A node without its disk may be needed for a majority, and any node's return can show that. */
 static int regain_quorum(struct work *w)
 {
     const struct cluster *c = w->cluster;

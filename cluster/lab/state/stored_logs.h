@@ -29,7 +29,7 @@ struct stored_logs {
  * that yet. Fails, and prints the error, only if the carried state cannot be read, or if a copy
  * cannot be written. */
 MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
-/* The same for some of the nodes. The log of a node that abstains counts only if it is `accepted`. */
+/* The same for some of the nodes. An abstaining node's log counts only if it is `accepted`. */
 MUST_CHECK int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
                                      struct stored_logs **ret);
 void stored_logs_free(struct stored_logs **logs);

@@ -68,7 +68,7 @@ enum err state_count_start(const char *dir, struct incarnation *ret_incarnation)
     log_line(LOG_ERROR, "event=state_unusable path=%s/" STATE_COUNT_FILE " reason=\"%s\"", dir,
              err == ERR_CORRUPT ? "it cannot be read as a count of starts" : strerror(errno));
     if (err == ERR_CORRUPT) {
-        /* Suggest half the Unix time: higher than any real count, and still below STATE_COUNT_MAX. */
+        /* Suggest half the Unix time: higher than any real count, but below STATE_COUNT_MAX. */
         log_next("echo %lld >'%s/" STATE_COUNT_FILE "'", (long long)time(NULL) / 2,
                  log_quote(dir).text);
     }

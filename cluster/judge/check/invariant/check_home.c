@@ -581,7 +581,7 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
     return false;
 }
 
-/* Whether the fleet started in from..until. Its devices then know nothing of their earlier nodes. */
+/* Whether the fleet started in from..until. Its devices then forget their earlier nodes. */
 static bool has_restarted(const struct history *h, struct proc_id fleet, int64_t from,
                           int64_t until)
 {
