@@ -300,7 +300,7 @@ class Draw:
             self.lose_disk(0.6 if panics_left else 0.9)
 
             if not panics_left and self.chance(0.2):
-                self.steps += [self.random.choice([Linger(0), Linger(5), OutlastLimit()]), Down(), Up()]
+                self.steps += [self.random.choice([Linger(0), Linger(7), OutlastLimit()]), Down(), Up()]
             else:
                 self.come_back()
 

@@ -15,8 +15,8 @@ TIMED_OUT = 75
 CONFIGURATION = 78
 INTERRUPTED = 130
 MEMBERSHIPS = {"voter", "standby", "spare"}
-OUTAGE_NOTICED_S = 4  # an outage of this length must keep a run from passing
-OUTAGE_FAILS_S = 25  # and one of this length must fail it
+OUTAGE_NOTICED_S = 6  # an outage that lasts so long after the last command must keep a run from passing
+OUTAGE_FAILS_S = 20  # and one of this length must fail it
 RECORDS_ARRIVE_S = 20
 
 
@@ -63,7 +63,7 @@ class Properties:
         # A command that was killed or timed out leaves several possibilities. None stands for a key without a value.
         self.values: dict[str, set[str | None]] = defaultdict(lambda: {None})
         self.members = {node: {member} for node, member in cluster.site.first_members().items()}
-        self.scenario_left = False  # a scenario was killed, and `heal` has not cleaned up yet
+        self.scenario_left = False  # a scenario was killed, so a later command may undo its change of members
 
         self.records: dict[str, set[Record]] = {side: set() for side in cluster.site.controllers}
         self.only_copies = 0  # the records that only the lost disk held
@@ -86,6 +86,10 @@ class Properties:
         for name, process in processes_in(self.status).items():
             if name in self.ran_since_copy and process["state"] == "up":
                 self.ran_since_copy[name] = True
+
+    def observe_after_command(self) -> None:
+        self.outage_since = None  # the command may have begun a recovery
+        self.observe()
 
     def outage_s(self) -> float:
         return 0 if self.outage_since is None else time.monotonic() - self.outage_since
@@ -142,7 +146,7 @@ class Properties:
         """Also observes the cluster after the command."""
         self.check_ends_well(result)
         before = self.status
-        self.observe()
+        self.observe_after_command()
         if result.code <= 0:
             return
 

@@ -100,7 +100,7 @@ class Scenario(Step):
 
         # Exit codes 1 and 3 are verdicts, not failures.
         properties.check_ends_well(result)
-        properties.observe()
+        properties.observe_after_command()
 
 
 @dataclass
