@@ -84,6 +84,9 @@ sanitized_cases() { REHOME=$PWD/build/dev/cluster/command/rehome tests/sim/regre
 procedures() { tests/sim/procedures/run "1..${long:+2}10"; }
 harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 10; }
 
+# Together these have every site, backend and kind of step. On release 1.3.0, the seeds 7 and 500 lose a write.
+sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
+
 # A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
 # seed prints the command that reproduces it.
 simulation() {
@@ -114,6 +117,7 @@ first_seed() {
 # release_seeds COUNT OPTION...
 release_seeds() { seeds "$(first_seed)..$(($(first_seed) + $1 - 1))" "${@:2}"; }
 member_seeds() { release_seeds "$1" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full; }
+more_sequences() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))"; }
 release_lasting() { tests/sim/lasting/run.py --seed "$(first_seed)" "$@"; }
 
 # Random faults on real processes: two minutes on each of three sites, and a hard run.
