@@ -68,7 +68,7 @@ void scenario_write_find(struct operator_client *o, const struct cluster_status 
         return;
     }
 
-    /* A leader of release 1.1 has no reads. A write clears the forward, and a second restores it. */
+    /* A leader of release 1.1 has no reads. One write clears the forward, another restores it. */
     if (learn(o, s->leader, OP_VERB_FORWARD, forward) && forward->to[0] != '\0') {
         struct msg m = {0};
         fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
