@@ -194,7 +194,10 @@ struct disk_witness_place disk_witness_reached(const struct cluster *c, const ch
                                                  ? disk_witness_last_in_folder(c, name)
                                                  : last_in(spare_path(c, name, SPINE_FILE, path));
 
-    return noted > logged.incarnation ? (struct disk_witness_place){.incarnation = noted} : logged;
+    if (noted > logged.incarnation) {
+        return (struct disk_witness_place){.incarnation = noted};
+    }
+    return logged;
 }
 
 /* Releases before 1.2 made no links. If one of them has started some process, it has started all,
