@@ -220,6 +220,7 @@ int command_heal(const struct options *o, struct view *s)
         choose(&f, o->args[0]);
     }
 
+    outcome_hold_advice();
     int code = heal_all(s, &f);
     if (code == OUTCOME_DONE && o->args_n == 0) {
         code = break_reconcile(s->client, &s->cluster);

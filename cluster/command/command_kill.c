@@ -491,6 +491,7 @@ int command_start(const struct options *o, struct view *s)
     struct faults before;
     outcome_need(faults_read(&s->cluster, &before));
 
+    outcome_hold_advice();
     const int code = start_all(o, s);
     if (code != OUTCOME_DONE) {
         fault_progress_undone(&s->cluster, &before);

@@ -19,6 +19,26 @@ static struct {
     size_t size;
 } kept;
 
+static struct {
+    bool on;
+    char typed[ADVICE_MAX];
+} held;
+
+static void put_held_advice(void)
+{
+    if (held.typed[0] != '\0') {
+        fprintf(stderr, "  next:  %s\n", held.typed);
+        held.typed[0] = '\0';
+    }
+}
+
+void outcome_hold_advice(void)
+{
+    if (!held.on) {
+        held.on = atexit(put_held_advice) == 0;
+    }
+}
+
 void outcome_capture(char *ret, size_t size)
 {
     kept.text = ret;
@@ -51,10 +71,13 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
     }
 
     fflush(stdout);
+    put_held_advice();
     put_line("rehome: ", format, args);
     if (next != NULL) {
-        char typed[ADVICE_MAX];
-        fprintf(stderr, "  next:  %s\n", advice_typed(next, typed));
+        (void)advice_typed(next, held.typed);
+    }
+    if (!held.on) {
+        put_held_advice();
     }
     va_end(args);
     return (int)code;

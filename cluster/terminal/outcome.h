@@ -49,6 +49,9 @@ void outcome_need(int code);
  * print
  * them again. */
 void outcome_capture(char *ret, size_t size);
+/* From now on, print the advice of an error only before the next error, or at the exit. It thus
+ * stays the last line of a command that goes on to say what it has changed. */
+void outcome_hold_advice(void);
 /* One line of progress. */
 void outcome_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* Print a line of suggested commands: "next:  rehome status      rehome down". */
