@@ -19,7 +19,7 @@ setup() {
 
     mkdir -p "$bin" "$there/libexec"
     ln -s "$(dirname "$REHOME")/../../node/main" "$there/libexec/rehome"
-    stand_in ssh 'case " $* " in *" -V "* | *" -O "*) ;; *) exec sh -c "$5" ;; esac'
+    stand_in ssh 'case " $* " in *" -V "* | *" -O "*) ;; *) shift $(($# - 1)); exec sh -c "$1" ;; esac'
     stand_in sudo 'shift; exec env "$@"'
     stand_in ip 'echo 1: lo inet'
     stand_in nft '[ "$1" != -f ] || cat >/dev/null'

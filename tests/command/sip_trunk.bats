@@ -72,11 +72,15 @@ callers_arrive() {
     eventually "$WAIT_S" agents_are 4 talking
 }
 
+# A record is judged only when it is due.
+records_are_due() { { "$REHOME" check --json || true; } | jq_true 'any(.checks[]; .id == "TCD-4" and .cases.judged > 0)'; }
+
 # The run passes, and the checks of records have judged some.
 verdict_is_pass() {
     "$REHOME" wait healthy --quiet
     eventually "$WAIT_S" records_have 'map(select(.Partial == "Y" and .AgentPeripheralNumber != "")) | length >= 4'
     records_have 'all(.ANI == "" or .ANI == null)'
+    eventually "$WAIT_S" records_are_due
 
     "$REHOME" down
     "$REHOME" check latest --json | jq_true '[.checks[] | select(.verdict == "pass").id] | contains(["TCD-1", "TCD-4"])'

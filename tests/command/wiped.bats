@@ -214,7 +214,7 @@ up_with_a_spare() {
     run -69 rehome start pub sub1
     run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
     run -1 rehome down --verdict
-    [[ "$output" == *"Most voters lost their disks"*"LIVE-1: "* && "$output" != *"a flaw of your site"* ]]
+    [[ "$output" == *"LIVE-1: "*"Most voters lost their disks"* && "$output" != *"a flaw of your site"* ]]
 }
 
 @test "after all nodes were wiped, heal and up start a new log, and a backup brings the registry back" {
