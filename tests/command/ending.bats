@@ -221,6 +221,7 @@ only_live_1() {
     for fault in 'break, target: sub1' 'break, target: fina' 'break, target: icma' 'cut, sides: "pga / rest"'; do
         site=$desktops acting "step: $fault, at: 5s" 'step: end, at: 30s'
         run -0 play
+        [[ "$output" == *"mine: pass"* ]]
     done
 }
 
