@@ -53,7 +53,8 @@ static bool is_answer(uint32_t kind)
 {
     return kind == MSG_OP_NODE_STATUS || kind == MSG_OP_PG_STATUS || kind == MSG_OP_ICM_STATUS ||
            kind == MSG_OP_FLEET_STATUS || kind == MSG_OP_DEVICES || kind == MSG_OP_CALLS ||
-           kind == MSG_OP_AGENTS || kind == MSG_OP_LOG || kind == MSG_OP_DONE;
+           kind == MSG_OP_AGENTS || kind == MSG_OP_LOG || kind == MSG_OP_DONE ||
+           kind == MSG_OP_TEXTS;
 }
 
 /* -- A bump allocator over fixed memory: bounded, never freed piece by piece. -- */

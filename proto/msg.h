@@ -148,7 +148,8 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(STATION_STRANDED, station_stranded, StationStranded, LINK_BIT(STATION) | LINK_BIT(SDL))    \
     X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION) | LINK_BIT(SDL))    \
     X(PRIVATE_DESKTOPS, private_desktops, PrivateDesktops, LINK_BIT(PRIVATE))                    \
-    X(PRIVATE_UNSTORED, private_unstored, PrivateUnstored, LINK_BIT(PRIVATE))
+    X(PRIVATE_UNSTORED, private_unstored, PrivateUnstored, LINK_BIT(PRIVATE))                    \
+    X(OP_TEXTS, op_texts, OpTexts, LINK_BIT(OPERATOR))
 
 /* Parts of messages. X(NAME, name, ProtobufName) */
 #define PART_MAP(X)                                     \
@@ -161,6 +162,7 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(OP_AGENT, op_agent, OpAgent)                      \
     X(OP_FOLLOWER, op_follower, OpFollower)             \
     X(OP_LOG_ROW, op_log_row, OpLogRow)                 \
+    X(OP_TEXT, op_text, OpText)                         \
     X(SNAPSHOT_DEVICE, snapshot_device, SnapshotDevice) \
     X(SNAPSHOT_NODE, snapshot_node, SnapshotNode)       \
     X(CLAIM, claim, Claim)
@@ -183,6 +185,7 @@ enum msg_kind { MSG_NONE, MSG_MAP(MSG_ENUM) MSG_COUNT };
 #define MAX_op_agent        64
 #define MAX_op_follower     21
 #define MAX_op_log_row      128
+#define MAX_op_text         128
 #define MAX_snapshot_device 256
 #define MAX_snapshot_node   48
 

@@ -38,6 +38,7 @@ rehome_library(command
         phone_account.c
         raft_rescue.c
         recovery_wait.c
+        registry_read.c
         run_replay.c
         status_json.c
         topology_import.c

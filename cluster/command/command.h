@@ -31,8 +31,8 @@
     X(phone, ALIVE, "press a phone's buttons; print a SIP phone's account") \
     X(agent, ALIVE, "log an agent in or out, or change its state")          \
     X(traffic, ALIVE, "stop or resume the calls of the fleets")             \
-    X(forward, ALIVE, "send the calls of a number to another")              \
-    X(config, ALIVE, "write configuration, on the publisher")
+    X(forward, ALIVE, "send the calls of a number to another; read that")   \
+    X(config, ALIVE, "write configuration on the publisher, or read it")
 
 #define COMMANDS_BREAK(X)                                                    \
     X(kill, ALIVE, "stop, crash or hang a process or a service")             \

@@ -6,6 +6,7 @@
 #include "cluster/command/run_replay.h"
 #include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/jepsen.h"
+#include "cluster/judge/recording/jepsen_forwards.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/out_file.h"
@@ -20,7 +21,7 @@
 static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
 static struct judge_print_form form;
-static bool export_history, replay, lessons;
+static bool export_history, forwards, replay, lessons;
 static struct run_replay_window window;
 
 /* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
@@ -64,6 +65,18 @@ static void open_run(const char *word_or_null, struct opened *ret)
     outcome_need(judge_open(ret->folder, &ret->topology, &ret->judged));
 }
 
+static void print_forwards(const struct history *h)
+{
+    const struct jepsen_forwards_counts counts = jepsen_forwards_write(stdout, h);
+    if (counts.operations == 0) {
+        outcome_progress("note: nobody wrote or read a forward in this run");
+    } else if (counts.local_reads > 0) {
+        outcome_progress("note: %zu of the %zu operations are local reads. These may be stale, and "
+                         "a checker then rejects the history.",
+                         counts.local_reads, counts.operations);
+    }
+}
+
 static int print_history(const struct options *o)
 {
     static struct topology topology;
@@ -78,7 +91,11 @@ static int print_history(const struct options *o)
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
     outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
     outcome_need(judge_load(folder, &topology, &run));
-    jepsen_write(stdout, &run.history);
+    if (forwards) {
+        print_forwards(&run.history);
+    } else {
+        jepsen_write(stdout, &run.history);
+    }
     return OUTCOME_DONE;
 }
 
@@ -93,7 +110,9 @@ const struct options_spec command_check_spec = {
              {"junit", 0, "FILE", VERDICT_OUTPUT_JUNIT, NULL, &junit},
              {"export-history", 0, NULL,
               "print its registrations and lookups instead, for Porcupine or Knossos",
-              &export_history, NULL}},
+              &export_history, NULL},
+             {"forwards", 0, NULL, "with --export-history: the writes and reads of forwards",
+              &forwards, NULL}},
     .args_max = 1};
 
 int command_check(const struct options *o, struct view *s)
@@ -101,6 +120,10 @@ int command_check(const struct options *o, struct view *s)
     (void)s;
     if (export_history) {
         return print_history(o);
+    }
+    if (forwards) {
+        return outcome_error(OUTCOME_USAGE, "rehome check latest --export-history --forwards",
+                             "--forwards goes with --export-history");
     }
 
     verdict_output_withdraw(NULL, junit);

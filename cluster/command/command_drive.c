@@ -1,6 +1,8 @@
-/* phone, agent, config, forward: send one command to a process, and print how to undo it. */
+/* phone, agent, config, forward: send one command to a process, and print how to undo it. The last
+ * two also read (registry_read.h). */
 #include "cluster/command/command.h"
 #include "cluster/command/phone_account.h"
+#include "cluster/command/registry_read.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/query/label.h"
@@ -438,9 +440,42 @@ static int config_known(const struct topology *t, const char *text)
 
 static struct msg_op_command setting = {.verb = OP_VERB_CONFIG_SET};
 
+static struct registry_read_options reading;
+
+/* A read changes nothing, and a write has no kind. */
+static void check_reading(const struct options *o, bool reads, const char *example)
+{
+    if (reading.kind != NULL && !reads) {
+        exit(outcome_error(OUTCOME_USAGE, example, "--read goes with a read, and this is a write"));
+    }
+    if (o->no_wait && reads) {
+        exit(outcome_error(OUTCOME_USAGE, example, "a read has to wait for its answer"));
+    }
+    if (reading.kind != NULL) {
+        (void)options_choice("kind of read", reading.kind, REGISTRY_READ_KINDS);
+    }
+}
+
+static bool gets_setting(const struct options *o)
+{
+    return strcmp(o->args[0], "get") == 0;
+}
+
 static void read_setting(const struct options *o)
 {
-    (void)options_choice("action", o->args[0], "set");
+    (void)options_choice("action", o->args[0], "set|get");
+    check_reading(o, gets_setting(o), "rehome config get --node sub2 --read local");
+    if (gets_setting(o) && o->args_n == 3) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome config get", "`get` takes one name, or none"));
+    }
+    if (gets_setting(o)) {
+        return;
+    }
+    if (o->args_n == 1 || reading.node != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome config set recovery.80001=1005",
+                           "`set` takes NAME=VALUE, and always writes at the publisher"));
+    }
+
     int n = 0;
     if (o->args_n == 3) {
         n = snprintf(setting.text, sizeof setting.text, "%s=%s", o->args[1], o->args[2]);
@@ -455,19 +490,46 @@ static void read_setting(const struct options *o)
 }
 
 const struct options_spec command_config_spec = {
-    .examples = "rehome config set recovery.80001=1005\nrehome config set fallback=graceful",
-    .args_doc = "set NAME=VALUE",
+    .examples = "rehome config set recovery.80001=1005\nrehome config set fallback=graceful\n"
+                "rehome config get\nrehome config get fallback --node sub2 --read linearizable",
+    .args_doc = "set NAME=VALUE | get [NAME]",
     .doc =
         "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
         "(where calls to a dialled number go that no node serves), or note.NAME, which nothing "
         "reads. An empty value clears the setting. The other policies are chosen in the topology "
-        "file (docs/reference/policies.md).",
-    .args_min = 2,
+        "file (docs/reference/policies.md). `get` reads the settings that were written, at any "
+        "node.",
+    .rows = {{"node", 0, "N", "with `get`: as this node answers (default: the leader)", NULL,
+              &reading.node},
+             {"read", 0, REGISTRY_READ_KINDS, "with `get`: what kind of read", NULL,
+              &reading.kind}},
+    .args_min = 1,
     .args_max = 3,
     .check = read_setting};
 
+static int get_setting(const struct options *o, const struct view *s)
+{
+    const char *name = o->args_n > 1 ? o->args[1] : NULL;
+    if (name != NULL) {
+        char cleared[sizeof setting.text];
+        snprintf(cleared, sizeof cleared, "%s=", name);
+
+        const char *complaint = strchr(name, '=') != NULL
+                                    ? "that is no name; `set` writes a value"
+                                    : config_problem(&s->cluster.topology, cleared);
+        if (complaint != NULL) {
+            return outcome_error(OUTCOME_USAGE, "rehome config get", "'%s': %s", name, complaint);
+        }
+    }
+    return registry_read_texts(s, reading, OP_LIST_SETTINGS, name, o->json);
+}
+
 int command_config(const struct options *o, struct view *s)
 {
+    if (gets_setting(o)) {
+        return get_setting(o, s);
+    }
+
     const struct topology *t = &s->cluster.topology;
     struct proc_id publisher = topology_publisher(t);
     char undo[FAULTS_TEXT_LEN] = ""; /* stays empty if the old value is the same or unknown */
@@ -489,20 +551,27 @@ int command_config(const struct options *o, struct view *s)
     return done(o, setting.text, undo);
 }
 
-static const char *node;
+static void check_forward(const struct options *o)
+{
+    check_reading(o, o->args_n < 2, "rehome forward 1005 --node sub2 --read local");
+}
 
 const struct options_spec command_forward_spec = {
-    .examples = "rehome forward 1005 1006\nrehome forward 1005 off",
-    .args_doc = "NUMBER TO|off",
-    .doc = "Sends the calls of a number to another. Any node accepts this write, because it is "
-           "user data.",
-    .rows = {{"node", 0, "N", "write it at this node (any will do)", NULL, &node}},
-    .args_min = 2,
-    .args_max = 2};
+    .examples = "rehome forward 1005 1006\nrehome forward 1005 off\nrehome forward\n"
+                "rehome forward 1005 --node sub2 --read linearizable",
+    .args_doc = "[NUMBER [TO|off]]",
+    .doc =
+        "Sends the calls of a number to another. Any node accepts this write, because it is "
+        "user data. Without TO, it reads the forward of that number, or all. A local read may be "
+        "out of date; a linearizable one is not, but needs a quorum.",
+    .rows = {{"node", 0, "N", "write or read at this node (default: the leader)", NULL,
+              &reading.node},
+             {"read", 0, REGISTRY_READ_KINDS, "what kind of read", NULL, &reading.kind}},
+    .args_max = 2,
+    .check = check_forward};
 
-int command_forward(const struct options *o, struct view *s)
+static int write_forward(const struct options *o, struct view *s)
 {
-    const struct topology *t = &s->cluster.topology;
     const char *number = o->args[0];
     const char *to = strcmp(o->args[1], "off") != 0 ? o->args[1] : "";
     struct msg_op_command command = {.verb = OP_VERB_FORWARD};
@@ -510,11 +579,7 @@ int command_forward(const struct options *o, struct view *s)
     char what[128];
     char undo[FAULTS_TEXT_LEN] = "";
 
-    outcome_need(cluster_view_node(s, node, &where));
-    if (!device_id_some(topology_number(t, number))) {
-        return no_such_number("number", number, t);
-    }
-
+    outcome_need(cluster_view_node(s, reading.node, &where));
     snprintf(command.number, sizeof command.number, "%.23s", number);
     snprintf(command.to, sizeof command.to, "%.23s", to);
     struct msg_op_done was = write_at(s, where, &command, !o->no_wait);
@@ -526,4 +591,18 @@ int command_forward(const struct options *o, struct view *s)
         (void)command_with("rehome forward", number, label_filled_or(was.text, "off"), undo);
     }
     return done(o, what, undo);
+}
+
+int command_forward(const struct options *o, struct view *s)
+{
+    const struct topology *t = &s->cluster.topology;
+    const char *number = o->args_n > 0 ? o->args[0] : NULL;
+    if (number != NULL && !device_id_some(topology_number(t, number))) {
+        return no_such_number("number", number, t);
+    }
+
+    if (o->args_n == 2) {
+        return write_forward(o, s);
+    }
+    return registry_read_texts(s, reading, OP_LIST_FORWARDS, number, o->json);
 }

@@ -1,6 +1,7 @@
 /* registrations, calls, agents: lists from the running processes, or from a recorded run. */
 #include "cluster/command/call_log.h"
 #include "cluster/command/command.h"
+#include "cluster/command/registry_read.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/query/event_text.h"
 #include "cluster/lab/query/label.h"
@@ -14,7 +15,6 @@
 #include <string.h>
 
 #define FULL_WIDTH 84 /* of the table of devices */
-#define READS      "local|linearizable"
 
 static bool csv;
 static const char *node_word;
@@ -165,14 +165,7 @@ static int read_error(const struct view *s, struct proc_id node, bool linear, en
                              "there is no Raft leader, so the latest state is unknown: %s",
                              reason_text(REASON_NO_QUORUM));
     }
-    if (err == ERR_REFUSED) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome registrations --read local",
-                             "%s cannot answer that now: %s", topology_name(t, node),
-                             reason_meaning(reason));
-    }
-    return outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_UNREACHABLE,
-                         "rehome status", "%s does not answer: %s", topology_name(t, node),
-                         err_text(err));
+    return registry_read_error(s, node, err, reason, "rehome registrations --read local");
 }
 
 static void all_devices(const struct view *s, const struct msg_op_device *rows, uint32_t n,
@@ -203,7 +196,7 @@ static void all_devices(const struct view *s, const struct msg_op_device *rows, 
 
 static void check_read(const struct options *o)
 {
-    if (options_choice("kind of read", read_kind, READS) != 0 && o->run != NULL) {
+    if (options_choice("kind of read", read_kind, REGISTRY_READ_KINDS) != 0 && o->run != NULL) {
         exit(outcome_error(OUTCOME_USAGE, "leave --read out",
                            "a recorded run cannot be read linearizably: it has no leader to ask"));
     }
@@ -217,7 +210,7 @@ const struct options_spec command_registrations_spec = {
     .doc = "Lists the node that serves each device, or shows one device's history.",
     .rows = {OPTIONS_RUN,
              {"node", 0, "N", "as this node answers (default: the leader)", NULL, &node_word},
-             {"read", 0, READS, "what kind of read", NULL, &read_kind}},
+             {"read", 0, REGISTRY_READ_KINDS, "what kind of read", NULL, &read_kind}},
     .args_max = 1,
     .check = check_read};
 

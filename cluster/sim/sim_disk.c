@@ -9,7 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROOM_KIB 24576 /* free space reported without a limit: three libraft segments */
+#define ROOM_KIB      24576 /* free space reported without a limit: three libraft segments */
+#define BARRIER_BYTES 8     /* as libraft makes them */
 
 enum op_kind { OP_APPEND, OP_TRUNCATE, OP_PUT, OP_GET };
 
@@ -44,6 +45,8 @@ struct sim_disk {
     struct instant block_end; /* of the syncs that the process waits for */
     int broken;               /* the first error; all operations fail until the process ends */
     struct sim_disk_stats stats;
+    const uint32_t *preset; /* see sim_disk_preset */
+    uint32_t preset_n, preset_term;
 };
 
 /* -- Operations. -- */
@@ -377,6 +380,13 @@ void sim_disk_install(struct sim_disk *d, const struct raft_snapshot *snapshot)
     sim_store_put(&d->store, sim_store_image(snapshot), 0, UINT64_MAX);
 }
 
+void sim_disk_preset(struct sim_disk *d, const uint32_t *terms, uint32_t n, uint32_t term)
+{
+    d->preset = terms;
+    d->preset_n = n;
+    d->preset_term = term;
+}
+
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *d)
 {
     struct sim_disk_stats s = d->stats;
@@ -440,6 +450,18 @@ static int write_configuration(struct sim_disk *d, const struct raft_configurati
     return 0;
 }
 
+static void write_preset(struct sim_disk *d)
+{
+    for (uint32_t i = 1; i < d->preset_n; i++) {
+        const struct raft_entry barrier = {
+            .term = d->preset[i], .type = RAFT_BARRIER, .buf.len = BARRIER_BYTES};
+        sim_store_add(&d->store, sim_store_item(&barrier, i + 1));
+    }
+
+    d->store.synced = sim_store_last(&d->store);
+    d->store.term = max(d->store.term, (uint64_t)d->preset_term);
+}
+
 int sim_disk_bootstrap(struct sim_disk *d, const struct raft_configuration *configuration)
 {
     if (d->store.term != 0 || d->store.items_n > 0 || d->store.image != NULL) {
@@ -450,8 +472,11 @@ int sim_disk_bootstrap(struct sim_disk *d, const struct raft_configuration *conf
     int code = write_configuration(d, configuration);
     if (code != 0) {
         d->store.term = 0;
+        return code;
     }
-    return code;
+
+    write_preset(d);
+    return 0;
 }
 
 int sim_disk_recover(struct sim_disk *d, const struct raft_configuration *configuration)

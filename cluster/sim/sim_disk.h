@@ -64,6 +64,10 @@ bool sim_disk_damage(struct sim_disk *disk);
 /* Replace all content by this snapshot and its term, while no process uses the disk. */
 void sim_disk_install(struct sim_disk *disk, const struct raft_snapshot *snapshot);
 
+/* Let the first start find this log, and the current term `term`. The first entry must be of
+ * term 1, and will list the members. The others are barriers. `terms` is borrowed. */
+void sim_disk_preset(struct sim_disk *disk, const uint32_t *terms, uint32_t n, uint32_t term);
+
 struct sim_disk_stats {
     uint64_t term, vote;  /* vote 0: none in that term */
     uint64_t first, last; /* indexes of the log as written; last < first: it is empty */

@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_probe.h"
 
 #include "node/base/design.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
@@ -93,30 +94,52 @@ static void update_workload_links(struct sim_probe *l)
     }
 }
 
+static void on_workload_due(void *self, void *data, uint64_t number);
+
+static void set_timer(struct sim_probe *l)
+{
+    if (l->workload.phase != WORKLOAD_IDLE) {
+        const int64_t at_us = max(workload_deadline(&l->workload).us, now_of(l).us);
+        sim_heap_push(l->config.heap, at_us, on_workload_due, l, NULL, 0);
+    }
+}
+
 static void on_workload_due(void *self, void *data, uint64_t number)
 {
     struct sim_probe *l = self;
     (void)data;
     (void)number;
     if (!instant_reached(now_of(l), workload_deadline(&l->workload))) {
-        return; /* an order has moved the deadline, and set a timer of its own */
+        return; /* whatever has moved the deadline has set a timer of its own */
     }
 
     update_workload_links(l);
     workload_tick(&l->workload, now_of(l));
-    if (l->workload.phase != WORKLOAD_IDLE) {
-        sim_heap_push(l->config.heap, workload_deadline(&l->workload).us, on_workload_due, l, NULL,
-                      0);
+    set_timer(l);
+}
+
+void sim_probe_faulted(struct sim_probe *l)
+{
+    /* Bursts do not retry, so they notice a death when they next send. */
+    if (l->workload.phase == WORKLOAD_WRITING &&
+        (l->workload.plan.even || l->workload.plan.reads > 0)) {
+        update_workload_links(l);
+        set_timer(l);
     }
 }
 
 void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
 {
     update_workload_links(l);
-    if (plan.rate > 0) {
+    if (plan.rate + plan.reads > 0) {
         workload_begin(&l->workload, now_of(l), plan);
     } else {
         workload_end(&l->workload, now_of(l));
+    }
+
+    /* No simulated node is of an older release, so a schedule need not hear from all. */
+    if (plan.even) {
+        l->workload.unheard = 0;
     }
     on_workload_due(l, NULL, 0);
 }
@@ -129,7 +152,12 @@ static void on_answer_due(void *self, void *data, uint64_t number)
     (void)number;
 
     memmove(&l->answers[0], &l->answers[1], --l->answers_n * sizeof first);
+
+    const struct instant deadline = workload_deadline(&l->workload);
     workload_answer(&l->workload, now_of(l), first.node, &first.done);
+    if (workload_deadline(&l->workload).us != deadline.us) {
+        set_timer(l);
+    }
 }
 
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg)

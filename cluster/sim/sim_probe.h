@@ -29,7 +29,7 @@ struct sim_probe {
     struct probe probe;
     struct workload workload;
     /* Answers wait here, because the next request must not enter a node during its turn. */
-    struct sim_probe_answer answers[NODES_MAX * WORKLOAD_PENDING_MAX];
+    struct sim_probe_answer answers[NODES_MAX * (WORKLOAD_PENDING_MAX + 2 * SCHEDULE_REQUESTS_MAX)];
     uint32_t answers_n;
 };
 
@@ -39,8 +39,10 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Stop sending lookups. */
 void sim_probe_end(struct sim_probe *l);
-/* Begin the workload with `rate` writes a second; 0 ends it. */
+/* Begin the workload. A plan without writes and reads ends it. */
 void sim_probe_workload(struct sim_probe *l, struct workload_plan plan);
+/* A fault was made, and may have closed a connection of the workload. */
+void sim_probe_faulted(struct sim_probe *l);
 /* A node answered an operator; answers to other clients are ignored. */
 void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg *msg);
 

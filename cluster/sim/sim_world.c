@@ -316,10 +316,10 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
     sim_world_order_fleets(w, &command);
 }
 
-void sim_world_workload(struct sim_world *w, uint32_t rate, bool even)
+void sim_world_workload(struct sim_world *w, struct workload_plan plan)
 {
-    sim_probe_workload(&w->probe,
-                       (struct workload_plan){.rate = rate, .seed = w->config.seed, .even = even});
+    plan.seed = w->config.seed;
+    sim_probe_workload(&w->probe, plan);
 }
 
 void sim_world_finish(struct sim_world *w)

@@ -414,6 +414,7 @@ bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
     w->fired[f->kind]++;
     trace_around(w, EVENT_FAULT, f);
     set(w, f, true);
+    sim_probe_faulted(&w->probe);
     return true;
 }
 

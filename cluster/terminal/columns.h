@@ -50,7 +50,8 @@
       "registry; under the policy `islands`, by the nodes of all islands")                         \
     X(MESSAGE, "MESSAGE~", "notes on a node: its fault, and calls that continue without it")       \
     X(SIDE, "SIDE", "A or B of a Peripheral Gateway or a controller")                              \
-    X(NAME, "NAME", "of a process, or of a scenario")                                              \
+    X(NAME, "NAME", "of a process, a scenario or a setting")                                       \
+    X(VALUE, "VALUE", "of a setting")                                                              \
     X(ACTIVE, "ACTIVE", "whether this PG side controls the devices, or stands by")                 \
     X(EPOCH, "EPOCH>",                                                                             \
       "of a device: every change of owner raises it, and requests with an older epoch are "        \
@@ -75,7 +76,7 @@
       "the number of a call: node (2 digits), incarnation of its CallManager (4), "                \
       "count (10)")                                                                                \
     X(OTHER, "OTHER", "the other party: a phone's number, or a gateway")                           \
-    X(TO, "TO", "of a leg: the called party")                                                      \
+    X(TO, "TO", "of a leg: the called party; of a forward: where the calls go")                    \
     X(FOR, "FOR>", "the time spent in this state")                                                 \
     X(AGENT, "AGENT", "the number with which an agent logs in")                                    \
     X(PHONE, "PHONE", "the phone that the agent works with")                                       \

@@ -29,4 +29,4 @@ sweep:
       labels: [no handover, handover]
       text: >-
         A handover saves the election timeout. With fast_failover the followers see the killed leader's connections
-        close, and elect at once, so it saves little. A write that was lost with S2 counts until the next one.
+        close, and elect at once, so it saves little. The client sends a write that was lost with S2 to another node.

@@ -259,12 +259,13 @@
       "content, or 0 to delete it")                                                                \
     X(WRITE_ANSWERED, write_answered,                                                              \
       "peer answered a write of the workload; text: the key; value: number of the request; "       \
-      "reason: why it failed")                                                                     \
+      "epoch: the index of its entry; reason: why it failed")                                      \
     X(READ_ASKED, read_asked,                                                                      \
       "the workload reads a key (text) through peer, linearizably; value: number of the request")  \
     X(READ_ANSWERED, read_answered,                                                                \
       "peer answered a read of the workload; text: the key; value: number of the request; "        \
-      "value2: the content, or 0 for none; reason: why it failed")                                 \
+      "value2: the content, or 0 for none; epoch: the index that it has read; reason: why it "     \
+      "failed")                                                                                    \
     X(RAFT_COMMITS, raft_commits,                                                                  \
       "the leader committed entries of its own; epoch: how many; value: their mean latency in "    \
       "us; value2: the longest")                                                                   \
@@ -281,7 +282,25 @@
       "value2: state")                                                                             \
     X(WRITE_DUE, write_due,                                                                        \
       "the workload's schedule calls for a write; value: number of the request, also if it "       \
-      "cannot be sent; value2: us since it was due")
+      "cannot be sent; value2: us since it was due; epoch: the client's timeout in ms")            \
+    X(READ_DUE, read_due, "as write_due, for a read")                                              \
+    X(OPERATION_DONE, operation_done,                                                              \
+      "a write or read of the schedule has succeeded; value: the number with which it was due; "   \
+      "value2: number of the request that succeeded, which may be a retry")                        \
+    X(LOCAL_READ_ASKED, local_read_asked, "as read_asked, but peer answers from its own state")    \
+    X(LOCAL_READ_ANSWERED, local_read_answered, "as read_answered, for a local read")              \
+    X(FORWARD_ASKED, forward_asked,                                                                \
+      "a user or a step asks this node to write a forward; text: number=to; value: number of the " \
+      "request")                                                                                   \
+    X(FORWARD_ANSWERED, forward_answered,                                                          \
+      "this node answers forward_asked; text: number=to; value: number of the request; epoch: "    \
+      "the index of its entry; reason: why it failed")                                             \
+    X(FORWARD_READ_ASKED, forward_read_asked,                                                      \
+      "a user or a step asks this node for the forward of a number (text); value: number of the "  \
+      "request; value2: 1 for a local read")                                                       \
+    X(FORWARD_READ_ANSWERED, forward_read_answered,                                                \
+      "this node answers forward_read_asked; text: number=to; value: number of the request; "      \
+      "value2: 1 for a local read; epoch: the index that it has read; reason: why it failed")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -255,11 +255,13 @@
     X(LOG_ENTRY, MEMBERS, members, "the cluster's membership")
 
 /* The lists that an operator can request. */
-#define OP_LIST_MAP(X)                      \
-    X(OP_LIST, NONE, none, "nothing")       \
-    X(OP_LIST, DEVICES, devices, "devices") \
-    X(OP_LIST, CALLS, calls, "calls")       \
-    X(OP_LIST, AGENTS, agents, "agents")
+#define OP_LIST_MAP(X)                         \
+    X(OP_LIST, NONE, none, "nothing")          \
+    X(OP_LIST, DEVICES, devices, "devices")    \
+    X(OP_LIST, CALLS, calls, "calls")          \
+    X(OP_LIST, AGENTS, agents, "agents")       \
+    X(OP_LIST, FORWARDS, forwards, "forwards") \
+    X(OP_LIST, SETTINGS, settings, "settings")
 
 /* The commands that an operator can send. */
 #define OP_VERB_MAP(X)                                                                         \
@@ -283,10 +285,11 @@
     X(OP_VERB, REGISTER, register, "make an idle phone (number) register again")               \
     X(OP_VERB, ENTRY, entry, "a gateway or CVP server (text) is lost (value: 1), or is back")  \
     X(OP_VERB, HAND_OVER, hand_over, "make the active PG side hand over to its partner")       \
-    X(OP_VERB, READ, read, "read a forward (number) or a setting (text) linearizably")         \
+    X(OP_VERB, READ, read,                                                                     \
+      "read a forward (number) or a setting (text), linearizably unless `local` is set")       \
     X(OP_VERB, WORKLOAD, workload,                                                             \
       "write and read back, at a rate per second (value), from a seed (text), perhaps on a "   \
-      "schedule (even); 0 ends it")
+      "schedule (even), with `reads` a second; 0 of both ends it")
 
 /* The reason code of a logout because the phone went out of service. */
 #define LOGOUT_PHONE_LOST 50003u

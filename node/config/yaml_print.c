@@ -69,36 +69,47 @@ static bool is_left_out(const cyaml_schema_field_t *k, const char *data)
     return number_at(data + offset) == 0;
 }
 
+static const char *items_of(const cyaml_schema_field_t *k, const char *data)
+{
+    const char *at = NULL;
+    memcpy((void *)&at, data + k->data_offset, sizeof at);
+    return at;
+}
+
+/* A scalar, or a list of scalars, on one line. */
+static void put_value(FILE *out, const cyaml_schema_field_t *k, const char *data)
+{
+    if (k->value.type != CYAML_SEQUENCE) {
+        put_scalar(out, &k->value, data + k->data_offset);
+        return;
+    }
+
+    fputc('[', out);
+    for (size_t i = 0; i < number_at(data + k->count_offset); i++) {
+        fputs(i > 0 ? ", " : "", out);
+        put_scalar(out, k->value.sequence.entry, items_of(k, data) + i * k->value.data_size);
+    }
+    fputc(']', out);
+}
+
 static void put_entry(FILE *out, const cyaml_schema_field_t *fields, const char *data)
 {
     const char *before = "\n  - {";
     for (const cyaml_schema_field_t *k = fields; k->key != NULL; k++) {
         if (!is_left_out(k, data)) {
             fprintf(out, "%s%s: ", before, k->key);
-            put_scalar(out, &k->value, data + k->data_offset);
+            put_value(out, k, data);
             before = ", ";
         }
     }
     fputc('}', out);
 }
 
-static void put_list(FILE *out, const cyaml_schema_field_t *k, const char *data)
+static void put_entries(FILE *out, const cyaml_schema_field_t *k, const char *data)
 {
-    const cyaml_schema_value_t *entry = k->value.sequence.entry;
-    const uint32_t n = number_at(data + k->count_offset);
-    const char *at = NULL;
-    memcpy((void *)&at, data + k->data_offset, sizeof at);
-
-    for (uint32_t i = 0; i < n; i++, at += k->value.data_size) {
-        if (entry->type == CYAML_MAPPING) {
-            put_entry(out, entry->mapping.fields, at);
-        } else {
-            fputs(i == 0 ? " [" : ", ", out);
-            put_scalar(out, entry, at);
-            if (i + 1 == n) {
-                fputc(']', out);
-            }
-        }
+    for (size_t i = 0; i < number_at(data + k->count_offset); i++) {
+        put_entry(out, k->value.sequence.entry->mapping.fields,
+                  items_of(k, data) + i * k->value.data_size);
     }
 }
 
@@ -110,11 +121,11 @@ void yaml_print_mapping(FILE *out, const cyaml_schema_value_t *schema, const voi
         }
 
         fprintf(out, "%s:", k->key);
-        if (k->value.type == CYAML_SEQUENCE) {
-            put_list(out, k, data);
+        if (k->value.type == CYAML_SEQUENCE && k->value.sequence.entry->type == CYAML_MAPPING) {
+            put_entries(out, k, data);
         } else {
             fputc(' ', out);
-            put_scalar(out, &k->value, (const char *)data + k->data_offset);
+            put_value(out, k, data);
         }
         fputc('\n', out);
     }

@@ -36,6 +36,7 @@ rehome_library(process_recorder PURE
     SOURCES
         probe.c
         recorder.c
+        schedule.c
         workload.c
     USES base proto)
 

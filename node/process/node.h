@@ -63,7 +63,8 @@ struct node_operation {
     uint64_t id;
     uint64_t ticket;           /* of the proposal or read; answers with older tickets are ignored */
     uint32_t after, most;      /* OP_LIST: which rows were requested */
-    enum command table;        /* READ: FORWARD or CONFIG; else none */
+    enum command table;        /* of a read or write of a text: FORWARD or CONFIG; else none */
+    bool lists;                /* it reads the page of that table after the key in `text` */
     enum service service;      /* SERVICE_START: the service awaited; else none */
     struct proc_id transferee; /* OP_TRANSFER: the node that is to lead; else none */
     struct instant until;      /* the deadline of SERVICE_START or OP_TRANSFER */

@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
+#include "node/base/workload_key.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_rejoin.h"
@@ -64,6 +65,25 @@ static void trace_refused(const struct node *n, enum reason reason, const char *
     world_trace(n->config.world, &e);
 }
 
+/* The workload logs its requests itself. Other clients of forwards, such as the command, keep no
+ * log, so the node is their witness. */
+static void trace_forward(const struct node *n, const struct node_operation *o, struct event e,
+                          const char *found_or_null)
+{
+    if (o->table != COMMAND_FORWARD || workload_key_is(o->text)) {
+        return;
+    }
+
+    e.value = (int64_t)o->ticket;
+    if (found_or_null != NULL) {
+        snprintf(e.text, sizeof e.text, "%.*s=%.*s", NUMBER_LEN - 1, o->text, NUMBER_LEN - 1,
+                 found_or_null);
+    } else {
+        snprintf(e.text, sizeof e.text, "%s", o->text);
+    }
+    world_trace(n->config.world, &e);
+}
+
 void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
 {
     struct node_operation *o = find_operation(n, ticket);
@@ -72,6 +92,10 @@ void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_
     }
 
     o->used = false;
+    const struct event answered = {
+        .kind = EVENT_FORWARD_ANSWERED, .reason = reason, .epoch = (uint32_t)index};
+    trace_forward(n, o, answered, NULL);
+
     if (reason == REASON_NONE) {
         done(n, o->peer, o->id, reason, index, o->was);
     } else {
@@ -259,16 +283,102 @@ static void refuse_devices(struct node *n, struct proc_id peer, uint64_t id, enu
 }
 
 static void send_text(struct node *n, const struct node_operation *o, enum reason reason,
-                      uint64_t index)
+                      uint64_t index, bool local)
 {
+    struct event e = {.kind = EVENT_FORWARD_READ_ANSWERED, .reason = reason, .value2 = local};
     if (reason != REASON_NONE) {
+        trace_forward(n, o, e, NULL);
         done(n, o->peer, o->id, reason, 0, reason_meaning(reason));
         return;
     }
 
     const char *text = o->table == COMMAND_FORWARD ? registry_forward(&n->registry, o->text)
                                                    : registry_config(&n->registry, o->text);
-    done(n, o->peer, o->id, reason, index, text != NULL ? text : "");
+    if (text == NULL) {
+        text = "";
+    }
+
+    e.epoch = (uint32_t)index;
+    trace_forward(n, o, e, text);
+    done(n, o->peer, o->id, reason, index, text);
+}
+
+static void send_texts(struct node *n, const struct node_operation *o, enum reason reason,
+                       uint64_t index)
+{
+    struct msg *m = answer(n, MSG_OP_TEXTS);
+    struct msg_op_texts *page = &m->op_texts;
+    page->id = o->id;
+    page->index = index;
+    page->reason = reason;
+    page->last = true;
+    page->rows_n = 0;
+
+    if (reason == REASON_NONE) {
+        registry_texts(&n->registry, o->table, o->text, page);
+    }
+    world_send(n->config.world, LINK_OPERATOR, o->peer, m);
+}
+
+static void answer_read(struct node *n, const struct node_operation *o, enum reason reason,
+                        uint64_t index, bool local)
+{
+    if (o->lists) {
+        send_texts(n, o, reason, index);
+    } else {
+        send_text(n, o, reason, index, local);
+    }
+}
+
+/* Read one forward or setting, or a page of them. `wanted` says who asks for what. */
+static void begin_read(struct node *n, struct node_operation wanted, bool local)
+{
+    struct node_operation *o = local || n->spare ? NULL : wait_for(n, wanted.peer, wanted.id);
+    wanted.ticket = o != NULL ? o->ticket : ++n->tickets;
+    if (!wanted.lists) {
+        trace_forward(n, &wanted, (struct event){.kind = EVENT_FORWARD_READ_ASKED, .value2 = local},
+                      NULL);
+    }
+
+    if (n->spare) {
+        answer_read(n, &wanted, REASON_NOT_MEMBER, 0, local);
+        return;
+    }
+    if (local) {
+        answer_read(n, &wanted, REASON_NONE, registry_applied(&n->registry), true);
+        return;
+    }
+    if (o == NULL) {
+        answer_read(n, &wanted, REASON_FULL, 0, false);
+        return;
+    }
+
+    o->table = wanted.table;
+    o->lists = wanted.lists;
+    memcpy(o->text, wanted.text, sizeof o->text);
+    if (member_read(&n->member, n->now, o->ticket) != ERR_OK) {
+        node_op_read(n, o->ticket, REASON_FULL, 0);
+    }
+}
+
+static void read_text(struct node *n, struct proc_id peer, const struct msg_op_command *c)
+{
+    const bool forward = c->number[0] != '\0';
+    struct node_operation wanted = {
+        .peer = peer, .id = c->id, .table = forward ? COMMAND_FORWARD : COMMAND_CONFIG};
+    snprintf(wanted.text, sizeof wanted.text, "%s", forward ? c->number : c->text);
+    begin_read(n, wanted, c->local);
+}
+
+static void list_texts(struct node *n, struct proc_id peer, const struct msg_op_list *l)
+{
+    struct node_operation wanted = {.peer = peer,
+                                    .id = l->id,
+                                    .table = l->what == OP_LIST_FORWARDS ? COMMAND_FORWARD
+                                                                         : COMMAND_CONFIG,
+                                    .lists = true};
+    snprintf(wanted.text, sizeof wanted.text, "%s", l->after_key);
+    begin_read(n, wanted, !l->linearizable);
 }
 
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
@@ -280,7 +390,7 @@ void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t 
 
     o->used = false;
     if (o->table != COMMAND_NONE) {
-        send_text(n, o, reason, index);
+        answer_read(n, o, reason, index, false);
     } else if (reason == REASON_NONE) {
         send_devices(n, o->peer, o->id, o->after, o->most, index, false);
     } else {
@@ -296,8 +406,10 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
         m->op_calls.rows_n = callmanager_legs(&n->callmanager, n->now, l->after, MAX_op_call,
                                               m->op_calls.rows, &m->op_calls.last);
         world_send(n->config.world, LINK_OPERATOR, peer, m);
+    } else if (l->what == OP_LIST_FORWARDS || l->what == OP_LIST_SETTINGS) {
+        list_texts(n, peer, l);
     } else if (l->what != OP_LIST_DEVICES) {
-        done(n, peer, l->id, REASON_BAD_REQUEST, 0, "a node lists devices and calls");
+        done(n, peer, l->id, REASON_BAD_REQUEST, 0, "a node has no such list");
     } else if (!l->linearizable || PLANTED(STALE_READ)) {
         send_devices(n, peer, l->id, l->after, l->most, registry_applied(&n->registry), true);
     } else if (n->spare) {
@@ -311,6 +423,7 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
             }
             return;
         }
+
         o->after = l->after;
         o->most = l->most;
     }
@@ -359,17 +472,19 @@ static void propose(struct node *n, struct proc_id peer, uint64_t id,
                     const struct msg_command *command, const char *text, const char *was)
 {
     struct node_operation *o = wait_for(n, peer, id);
-    if (o != NULL) {
-        snprintf(o->text, sizeof o->text, "%s", text);
-        snprintf(o->was, sizeof o->was, "%s", was != NULL ? was : "");
-    }
-
-    if (o == NULL || node_propose(n, command, o->ticket) != ERR_OK) {
+    if (o == NULL) {
         trace_refused(n, REASON_FULL, text);
         done(n, peer, id, REASON_FULL, 0, reason_meaning(REASON_FULL));
-        if (o != NULL) {
-            o->used = false;
-        }
+        return;
+    }
+
+    o->table = (enum command)command->kind;
+    snprintf(o->text, sizeof o->text, "%s", text);
+    snprintf(o->was, sizeof o->was, "%s", was != NULL ? was : "");
+    trace_forward(n, o, (struct event){.kind = EVENT_FORWARD_ASKED}, NULL);
+
+    if (node_propose(n, command, o->ticket) != ERR_OK) {
+        node_op_result(n, o->ticket, REASON_FULL, 0);
     }
 }
 
@@ -407,21 +522,6 @@ static void forward(struct node *n, struct proc_id peer, const struct msg_op_com
     char text[EVENT_TEXT_LEN];
     snprintf(text, sizeof text, "%s=%s", c->number, c->to);
     propose(n, peer, c->id, &command, text, registry_forward(&n->registry, c->number));
-}
-
-static void read_text(struct node *n, struct proc_id peer, const struct msg_op_command *c)
-{
-    struct node_operation *o = wait_for(n, peer, c->id);
-    if (o == NULL) {
-        done(n, peer, c->id, REASON_FULL, 0, reason_meaning(REASON_FULL));
-        return;
-    }
-
-    o->table = c->number[0] != '\0' ? COMMAND_FORWARD : COMMAND_CONFIG;
-    snprintf(o->text, sizeof o->text, "%s", o->table == COMMAND_FORWARD ? c->number : c->text);
-    if (member_read(&n->member, n->now, o->ticket) != ERR_OK) {
-        node_op_read(n, o->ticket, REASON_FULL, 0);
-    }
 }
 
 static void run_service_command(struct node *n, struct proc_id peer, const struct msg_op_command *c)

@@ -1,5 +1,6 @@
 #include "node/process/recorder.h"
 
+#include "node/base/minmax.h"
 #include "node/base/number.h"
 
 #include <stdio.h>
@@ -27,14 +28,21 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
     uint64_t at_most_s = 0;
     (void)number_read(c->to, UINT32_MAX, &at_most_s); /* a command of release 1.2 sets none */
 
-    if (c->value == 0) {
+    if (c->value == 0 && c->reads == 0) {
         workload_end(&r->workload, now);
-    } else if (c->value <= WORKLOAD_RATE_MAX && number_read(c->text, UINT32_MAX, &seed)) {
-        const struct duration at_most = {(int64_t)at_most_s * 1000000};
-        workload_begin(&r->workload, now, (struct workload_plan){c->value, seed, c->even, at_most});
+    } else if (max(c->value, c->reads) <= WORKLOAD_RATE_MAX &&
+               number_read(c->text, UINT32_MAX, &seed)) {
+        workload_begin(&r->workload, now,
+                       (struct workload_plan){.rate = c->value,
+                                              .reads = c->reads,
+                                              .seed = seed,
+                                              .even = c->even,
+                                              .local = c->local,
+                                              .timeout = duration_ms(c->timeout_ms),
+                                              .at_most = {(int64_t)at_most_s * 1000000}});
     } else {
         done->reason = REASON_BAD_REQUEST;
-        snprintf(done->text, sizeof done->text, "a seed, and at most %d writes a second",
+        snprintf(done->text, sizeof done->text, "a seed, and at most %d writes or reads a second",
                  WORKLOAD_RATE_MAX);
     }
     done->value = r->workload.phase != WORKLOAD_IDLE;
@@ -96,9 +104,14 @@ static void link_down(void *self, struct instant now, enum link link, struct pro
 {
     struct recorder *r = self;
     (void)now;
-    (void)reason;
-    if (link == LINK_OPERATOR) {
-        probe_link(&r->probe, peer, false);
+    if (link != LINK_OPERATOR) {
+        return;
+    }
+
+    probe_link(&r->probe, peer, false);
+    if (reason == REASON_TIMEOUT) {
+        workload_silence(&r->workload, peer);
+    } else {
         workload_link(&r->workload, peer, false);
     }
 }

@@ -9,19 +9,22 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define US_PER_S       1000000
-#define QUIET_US       300000 /* of each second: a node logs its hash for REG-4 only in a pause */
-#define CLOSING_MS     50     /* between two rounds of reading back or deleting */
-#define COLDER_ONE_IN  6      /* each rank is written about this much less than the one before */
-#define SETTING_ONE_IN 4
-#define GARBLED        (-1) /* stands for a content that is no number */
-#define KEY_BIT(key)   (1u << (key))
+#define US_PER_S         1000000
+#define QUIET_US         300000 /* of each second: a node logs its hash for REG-4 only in a pause */
+#define CLOSING_MS       50     /* between two rounds of reading back or deleting */
+#define COLDER_ONE_IN    6      /* each rank is written about this much less than the one before */
+#define SETTING_ONE_IN   4
+#define TIMEOUT_RENEWALS 10   /* the usual timeout, in the profile's renewals of a lease */
+#define GARBLED          (-1) /* stands for a content that is no number */
+#define KEY_BIT(key)     (1u << (key))
 /* In the simulation all clients share one link, and the others use lower ids. */
 #define FIRST_ID (UINT64_C(1) << 60)
 
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world)
 {
     *w = (struct workload){.topology = topology, .world = world, .next = INSTANT_NEVER};
+    schedule_stop(&w->writes);
+    schedule_stop(&w->reads);
 }
 
 static uint64_t all_nodes(const struct workload *w)
@@ -42,10 +45,10 @@ static void name_key(uint32_t key, char ret[NUMBER_LEN])
 
 /* -- Requests. -- */
 
-static void trace(const struct workload *w, const struct workload_request *r, struct event e)
+static void trace(const struct workload *w, uint64_t number, uint32_t key, struct event e)
 {
-    e.value = (int64_t)r->number;
-    name_key(r->key, e.text);
+    e.value = (int64_t)number;
+    name_key(key, e.text);
     world_trace(w->world, &e);
 }
 
@@ -71,6 +74,10 @@ static const struct workload_request *add_request(struct workload *w, struct ins
 static void send_command(const struct workload *w, struct proc_id node,
                          const struct msg_op_command *command)
 {
+    if (!w->nodes[node.v].up) {
+        return; /* the node is silent */
+    }
+
     struct msg m;
     m.kind = MSG_OP_COMMAND;
     m.correlation = 0;
@@ -78,17 +85,23 @@ static void send_command(const struct workload *w, struct proc_id node,
     world_send(w->world, LINK_OPERATOR, node, &m);
 }
 
+static void ask_to_read(struct workload *w, struct proc_id node, uint64_t number, uint32_t key,
+                        bool local)
+{
+    struct msg_op_command c = {.id = FIRST_ID + number, .verb = OP_VERB_READ, .local = local};
+    name_key(key, is_forward(key) ? c.number : c.text);
+
+    const enum event_kind kind = local ? EVENT_LOCAL_READ_ASKED : EVENT_READ_ASKED;
+    trace(w, number, key, (struct event){.kind = kind, .peer = node});
+    send_command(w, node, &c);
+}
+
 static void send_read(struct workload *w, struct instant now, struct proc_id node, uint32_t key)
 {
     const struct workload_request *r = add_request(w, now, node, key, false);
-    if (r == NULL) {
-        return;
+    if (r != NULL) {
+        ask_to_read(w, node, r->number, key, false);
     }
-
-    struct msg_op_command c = {.id = FIRST_ID + r->number, .verb = OP_VERB_READ};
-    name_key(key, is_forward(key) ? c.number : c.text);
-    trace(w, r, (struct event){.kind = EVENT_READ_ASKED, .peer = node});
-    send_command(w, node, &c);
 }
 
 static void read_everywhere(struct workload *w, struct instant now, uint32_t key)
@@ -98,14 +111,14 @@ static void read_everywhere(struct workload *w, struct instant now, uint32_t key
     }
 }
 
-/* A connected node; none if there is none. A spare's refusals would spoil a measurement. */
+/* A connected node; none if there is none. */
 static struct proc_id draw_node(struct workload *w)
 {
     struct proc_id up[PROCS_MAX];
     uint32_t n = 0;
     PROC_SET_EACH (node, all_nodes(w)) {
         up[n] = node;
-        n += w->nodes[node.v].up && !(w->plan.even && w->nodes[node.v].spare);
+        n += w->nodes[node.v].up;
     }
     return n > 0 ? up[rand_below(&w->rand, n)] : (struct proc_id){0};
 }
@@ -120,20 +133,8 @@ static bool deletes(const struct workload *w, uint32_t key, const char *name)
 }
 
 /* The content is the number of the request, or nothing for a deletion. */
-static void send_write(struct workload *w, struct instant now, uint32_t key)
+static void ask_to_write(struct workload *w, struct proc_id node, uint64_t number, uint32_t key)
 {
-    /* A node of release 1.1 would refuse these forwards when it applies them, and so diverge. Such
-     * a node answers no read. */
-    if (is_forward(key) && w->unheard != 0) {
-        return;
-    }
-
-    const struct proc_id node = is_forward(key) ? draw_node(w) : topology_publisher(w->topology);
-    const struct workload_request *r = add_request(w, now, node, key, true);
-    if (r == NULL) {
-        return;
-    }
-
     struct event asked = {.kind = EVENT_WRITE_ASKED, .peer = node};
     char name[NUMBER_LEN];
     char content[NUMBER_LEN] = "";
@@ -141,13 +142,13 @@ static void send_write(struct workload *w, struct instant now, uint32_t key)
     if (deletes(w, key, name)) {
         w->filled &= ~KEY_BIT(key);
     } else {
-        snprintf(content, sizeof content, "%" PRIu64, r->number);
-        asked.value2 = (int64_t)r->number;
+        snprintf(content, sizeof content, "%" PRIu64, number);
+        asked.value2 = (int64_t)number;
         w->dirty |= KEY_BIT(key);
         w->filled |= KEY_BIT(key);
     }
 
-    struct msg_op_command c = {.id = FIRST_ID + r->number};
+    struct msg_op_command c = {.id = FIRST_ID + number};
     if (is_forward(key)) {
         c.verb = OP_VERB_FORWARD;
         snprintf(c.number, sizeof c.number, "%s", name);
@@ -157,8 +158,28 @@ static void send_write(struct workload *w, struct instant now, uint32_t key)
         snprintf(c.text, sizeof c.text, "%s=%s", name, content);
     }
 
-    trace(w, r, asked);
+    trace(w, number, key, asked);
     send_command(w, node, &c);
+}
+
+/* A node of release 1.1 would refuse the forwards when it applies them, and so diverge. Such a node
+ * answers no read. */
+static bool may_write_forwards(const struct workload *w)
+{
+    return w->unheard == 0;
+}
+
+static void send_write(struct workload *w, struct instant now, uint32_t key)
+{
+    if (is_forward(key) && !may_write_forwards(w)) {
+        return;
+    }
+
+    const struct proc_id node = is_forward(key) ? draw_node(w) : topology_publisher(w->topology);
+    const struct workload_request *r = add_request(w, now, node, key, true);
+    if (r != NULL) {
+        ask_to_write(w, node, r->number, key);
+    }
 }
 
 /* Whether one of `nodes` owes an answer about the key. */
@@ -175,46 +196,182 @@ static bool is_pending(const struct workload *w, uint64_t nodes, uint32_t key)
     return false;
 }
 
+/* -- The schedules. -- */
+
+static uint64_t send_scheduled_write(void *workload, struct proc_id node, uint32_t key)
+{
+    struct workload *w = workload;
+    ask_to_write(w, node, ++w->number, key);
+    return w->number;
+}
+
+static uint64_t send_scheduled_read(void *workload, struct proc_id node, uint32_t key)
+{
+    struct workload *w = workload;
+    ask_to_read(w, node, ++w->number, key, w->plan.local);
+    return w->number;
+}
+
+/* The timers of Raft are left out, so that a sweep over them keeps one client. */
+static struct duration usual_timeout(const struct topology *t)
+{
+    struct topology_timers profile = t->timers;
+    err_ignore(topology_profile(t->timers.profile, &profile), "then the site's timers count");
+    return (struct duration){profile.lease_renew.us * TIMEOUT_RENEWALS};
+}
+
+static void begin_schedule(struct workload *w, struct instant now, struct schedule *s,
+                           uint32_t rate)
+{
+    struct schedule_config config = {
+        .rate = rate,
+        .first = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS)),
+        .timeout = w->plan.timeout.us > 0 ? w->plan.timeout : usual_timeout(w->topology),
+        .lost_after = w->topology->timers.live_bound,
+        .rand = &w->rand,
+        .context = w,
+        .send = s == &w->writes ? send_scheduled_write : send_scheduled_read};
+
+    /* The random start keeps the schedule out of step with the faults. */
+    if (rate > 0) {
+        config.first.us += rand_between(&w->rand, 0, US_PER_S / rate);
+    }
+    schedule_begin(s, &config);
+}
+
+/* The nodes that the client takes for connected. */
+static uint64_t known_nodes(const struct workload *w)
+{
+    uint64_t nodes = 0;
+    PROC_SET_EACH (node, all_nodes(w)) {
+        if (w->nodes[node.v].up || w->nodes[node.v].silent) {
+            nodes |= proc_set_of(node);
+        }
+    }
+    return nodes;
+}
+
+/* Only the publisher writes settings, so the schedules use forwards if they may. Their keys are
+ * drawn evenly, to spread the requests that overlap. The last rank is never drawn. */
+static void add_due(struct workload *w, struct instant now, struct schedule *s)
+{
+    struct schedule_operation o = {.number = w->number + 1,
+                                   .key = (uint32_t)rand_below(&w->rand, WORKLOAD_RANKS - 1),
+                                   .nodes = all_nodes(w)};
+    if (!may_write_forwards(w)) {
+        o.key += WORKLOAD_RANKS;
+    }
+    if (!is_forward(o.key) && s == &w->writes) {
+        o.nodes = proc_set_of(topology_publisher(w->topology));
+    }
+
+    world_trace(w->world,
+                &(struct event){.kind = s == &w->writes ? EVENT_WRITE_DUE : EVENT_READ_DUE,
+                                .value = (int64_t)o.number,
+                                .value2 = now.us - s->due.us,
+                                .epoch = (uint32_t)duration_to_ms(s->config.timeout)});
+    schedule_add(s, now, o, known_nodes(w));
+    w->number = o.number; /* also if it could not be sent */
+}
+
+static void retry(struct workload *w, struct instant now)
+{
+    schedule_retry(&w->writes, now, known_nodes(w));
+    schedule_retry(&w->reads, now, known_nodes(w));
+
+    const struct instant next =
+        instant_min(schedule_deadline(&w->writes, now), schedule_deadline(&w->reads, now));
+    w->next.us = min(w->next.us, max(next.us, now.us + 1));
+}
+
+static bool has_open_operations(const struct workload *w)
+{
+    return !schedule_is_empty(&w->writes) || !schedule_is_empty(&w->reads);
+}
+
 /* -- Answers. -- */
 
 static void on_write(struct workload *w, struct instant now, struct proc_id node,
-                     const struct workload_request *r, enum reason reason)
+                     const struct workload_request *r, const struct msg_op_done *m)
 {
-    trace(w, r, (struct event){.kind = EVENT_WRITE_ANSWERED, .peer = node, .reason = reason});
-    if (reason != REASON_NONE || r->phase != w->phase) {
+    const struct event e = {.kind = EVENT_WRITE_ANSWERED,
+                            .peer = node,
+                            .reason = (enum reason)m->reason,
+                            .epoch = (uint32_t)m->value};
+    trace(w, r->number, r->key, e);
+    if (e.reason != REASON_NONE || r->phase != w->phase) {
         return;
     }
 
+    const bool was_written = (w->written & KEY_BIT(r->key)) != 0;
     if (w->phase == WORKLOAD_WRITING) {
         w->written |= KEY_BIT(r->key);
     } else {
         w->dirty &= ~KEY_BIT(r->key);
     }
-    read_everywhere(w, now, r->key);
+
+    const bool is_read_on_schedule = w->phase == WORKLOAD_WRITING && w->plan.even &&
+                                     w->plan.reads > 0 && was_written && may_write_forwards(w);
+    if (!is_read_on_schedule) {
+        read_everywhere(w, now, r->key);
+    }
 }
 
 static void on_read(struct workload *w, struct proc_id node, const struct workload_request *r,
-                    const struct msg_op_done *m)
+                    const struct msg_op_done *m, bool local)
 {
-    struct event e = {.kind = EVENT_READ_ANSWERED, .peer = node, .reason = (enum reason)m->reason};
+    struct event e = {.kind = local ? EVENT_LOCAL_READ_ANSWERED : EVENT_READ_ANSWERED,
+                      .peer = node,
+                      .reason = (enum reason)m->reason,
+                      .epoch = (uint32_t)m->value};
     uint64_t content = 0;
     if (e.reason == REASON_NONE && m->text[0] != '\0') {
         e.value2 = number_read(m->text, INT64_MAX, &content) ? (int64_t)content : GARBLED;
     }
-    trace(w, r, e);
+    trace(w, r->number, r->key, e);
 
     w->unheard &= ~proc_set_of(node);
-    w->nodes[node.v].spare = e.reason == REASON_NOT_MEMBER;
     const bool final = e.reason == REASON_NONE || e.reason == REASON_NOT_MEMBER;
     if (final && r->phase == WORKLOAD_READING_BACK) {
         w->nodes[node.v].unread &= ~KEY_BIT(r->key);
     }
 }
 
+/* Returns whether the answer is to a request of that schedule. */
+static bool on_scheduled(struct workload *w, struct instant now, struct proc_id node,
+                         const struct msg_op_done *m, struct schedule *s)
+{
+    const struct schedule_request taken = schedule_take(s, node, m->id - FIRST_ID);
+    if (taken.number == 0) {
+        return false;
+    }
+
+    const struct workload_request r = {
+        .number = taken.number, .key = taken.key, .phase = WORKLOAD_WRITING};
+    if (s == &w->writes) {
+        on_write(w, now, node, &r, m);
+    } else {
+        on_read(w, node, &r, m, w->plan.local);
+    }
+
+    if (m->reason != REASON_NONE) {
+        schedule_fail(s, &taken);
+    } else if (schedule_succeed(s, &taken)) {
+        world_trace(w->world, &(struct event){.kind = EVENT_OPERATION_DONE,
+                                              .value = (int64_t)taken.operation,
+                                              .value2 = (int64_t)taken.number});
+    }
+    retry(w, now);
+    return true;
+}
+
 void workload_answer(struct workload *w, struct instant now, struct proc_id peer,
                      const struct msg_op_done *m)
 {
-    if (peer.v > PROCS_MAX || m->id <= FIRST_ID) {
+    if (!proc_set_has(all_nodes(w), peer) || m->id <= FIRST_ID) {
+        return;
+    }
+    if (on_scheduled(w, now, peer, m, &w->writes) || on_scheduled(w, now, peer, m, &w->reads)) {
         return;
     }
 
@@ -226,9 +383,9 @@ void workload_answer(struct workload *w, struct instant now, struct proc_id peer
 
         w->nodes[peer.v].pending[i].number = 0;
         if (i < WORKLOAD_WRITES_MAX) {
-            on_write(w, now, peer, &r, (enum reason)m->reason);
+            on_write(w, now, peer, &r, m);
         } else {
-            on_read(w, peer, &r, m);
+            on_read(w, peer, &r, m, false);
         }
         return;
     }
@@ -236,8 +393,23 @@ void workload_answer(struct workload *w, struct instant now, struct proc_id peer
 
 void workload_link(struct workload *w, struct proc_id peer, bool up)
 {
-    if (peer.v <= PROCS_MAX) {
-        w->nodes[peer.v] = (struct workload_node){.up = up, .unread = w->nodes[peer.v].unread};
+    if (!proc_set_has(all_nodes(w), peer)) {
+        return;
+    }
+
+    w->nodes[peer.v] = (struct workload_node){.up = up, .unread = w->nodes[peer.v].unread};
+    schedule_disconnect(&w->writes, peer);
+    schedule_disconnect(&w->reads, peer);
+    if (has_open_operations(w)) {
+        w->next.us = 0; /* some may go to another node at once */
+    }
+}
+
+void workload_silence(struct workload *w, struct proc_id peer)
+{
+    if (proc_set_has(all_nodes(w), peer)) {
+        w->nodes[peer.v] =
+            (struct workload_node){.silent = true, .unread = w->nodes[peer.v].unread};
     }
 }
 
@@ -252,7 +424,7 @@ static void enter(struct workload *w, struct instant now, enum workload_phase ph
 
 void workload_begin(struct workload *w, struct instant now, struct workload_plan plan)
 {
-    ASSERT(plan.rate >= 1 && plan.rate <= WORKLOAD_RATE_MAX);
+    ASSERT(plan.rate + plan.reads > 0 && max(plan.rate, plan.reads) <= WORKLOAD_RATE_MAX);
     w->plan = plan;
     w->rand.v = plan.seed * UINT64_C(0xda942042e4dd58b5) + 3; /* the traffic has the plain seed */
     w->written = 0;
@@ -262,27 +434,43 @@ void workload_begin(struct workload *w, struct instant now, struct workload_plan
      * numbers. */
     w->number = max(w->number, (uint64_t)now.us);
 
-    /* The random start keeps the schedule out of step with the faults. */
-    if (plan.even) {
-        w->due = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS));
-        w->due.us += rand_between(&w->rand, 0, US_PER_S / plan.rate);
-    }
+    w->ending = false;
+    w->burst_at = plan.even || plan.rate == 0 ? INSTANT_NEVER : now;
+    begin_schedule(w, now, &w->writes, plan.even ? plan.rate : 0);
+    begin_schedule(w, now, &w->reads, plan.reads);
 
     enter(w, now, WORKLOAD_WRITING);
     w->phase_until = plan.at_most.us > 0 ? instant_add(now, plan.at_most) : INSTANT_NEVER;
     read_everywhere(w, now, 0);
 }
 
-void workload_end(struct workload *w, struct instant now)
+static void begin_reading_back(struct workload *w, struct instant now)
 {
-    if (w->phase != WORKLOAD_WRITING) {
-        return;
-    }
+    schedule_abandon(&w->writes);
+    schedule_abandon(&w->reads);
 
     PROC_SET_EACH (node, all_nodes(w)) {
         w->nodes[node.v].unread = w->dirty;
     }
     enter(w, now, WORKLOAD_READING_BACK);
+}
+
+void workload_end(struct workload *w, struct instant now)
+{
+    if (w->phase != WORKLOAD_WRITING || w->ending) {
+        return;
+    }
+
+    schedule_stop(&w->writes);
+    schedule_stop(&w->reads);
+    if (!has_open_operations(w)) {
+        begin_reading_back(w, now);
+        return;
+    }
+
+    w->ending = true;
+    w->next = now;
+    w->phase_until = instant_add(now, w->topology->timers.live_bound);
 }
 
 void workload_clear(struct workload *w, struct instant now)
@@ -329,42 +517,43 @@ static void write_in_bursts(struct workload *w, struct instant now)
     send_write(w, now, draw_key(w));
     read_somewhere(w, now);
 
-    w->next.us = now.us + rand_between(&w->rand, 1, 2 * (US_PER_S - QUIET_US) / w->plan.rate);
+    w->burst_at.us = now.us + rand_between(&w->rand, 1, 2 * (US_PER_S - QUIET_US) / w->plan.rate);
     if (rand_below(&w->rand, w->plan.rate) == 0) {
-        w->next.us += QUIET_US;
+        w->burst_at.us += QUIET_US;
     }
 }
 
-static void send_due_write(struct workload *w, struct instant now)
+static void write_and_read(struct workload *w, struct instant now)
 {
-    /* A client that has lost the publisher can still write forwards. */
-    uint32_t key = draw_key(w);
-    if (!w->nodes[topology_publisher(w->topology).v].up) {
-        key %= WORKLOAD_RANKS;
+    const bool writes = instant_reached(now, w->writes.due);
+    if (writes) {
+        add_due(w, now, &w->writes);
+    }
+    if (instant_reached(now, w->reads.due)) {
+        add_due(w, now, &w->reads);
+    }
+    if (writes && w->plan.reads == 0) {
+        read_somewhere(w, now);
     }
 
-    const uint64_t number = w->number + 1;
-    world_trace(w->world, &(struct event){.kind = EVENT_WRITE_DUE,
-                                          .value = (int64_t)number,
-                                          .value2 = now.us - w->due.us});
-    send_write(w, now, key);
-    w->number = number; /* also if the write could not be sent */
-}
-
-static void write_on_schedule(struct workload *w, struct instant now)
-{
-    if (!instant_reached(now, w->due)) {
+    if (instant_reached(now, w->burst_at)) {
+        write_in_bursts(w, now);
+    }
+    if (w->burst_at.us != INSTANT_NEVER.us) {
+        w->next = w->burst_at;
+    } else {
         fill_keys(w, now);
-        w->next.us = min(w->next.us, w->due.us);
-        return;
     }
+    retry(w, now);
+}
 
-    send_due_write(w, now);
-    fill_keys(w, now);
-    read_somewhere(w, now);
-
-    w->due.us += US_PER_S / w->plan.rate;
-    w->next.us = max(w->due.us, now.us + 1);
+static void finish_operations(struct workload *w, struct instant now)
+{
+    if (has_open_operations(w) && !instant_reached(now, w->phase_until)) {
+        retry(w, now);
+    } else {
+        begin_reading_back(w, now);
+    }
 }
 
 static void read_back(struct workload *w, struct instant now)
@@ -415,10 +604,10 @@ void workload_tick(struct workload *w, struct instant now)
     }
 
     w->next = instant_add(now, duration_ms(CLOSING_MS));
-    if (w->phase == WORKLOAD_WRITING && w->plan.even) {
-        write_on_schedule(w, now);
+    if (w->phase == WORKLOAD_WRITING && w->ending) {
+        finish_operations(w, now);
     } else if (w->phase == WORKLOAD_WRITING) {
-        write_in_bursts(w, now);
+        write_and_read(w, now);
     } else if (w->phase == WORKLOAD_READING_BACK) {
         read_back(w, now);
     } else {

@@ -1,35 +1,40 @@
 /* workload: a client that writes forwards and settings through all nodes and reads them back. It
  * traces each request and its answer for the judge of REG-3.
  *
- * No content is written twice, and no write is ever retried. Once it is acknowledged, its key is
- * read through every node, also through one that has not answered the last read: a deposed leader
- * must find a read that began after a newer write. Some keys are written often, and some only at
- * the start, so that only a snapshot holds them. The others are written and deleted in turn.
+ * No content is written twice, so a retry has a content of its own. Once a write is acknowledged,
+ * its key is read through every node, also through one that has not answered the last read: a
+ * deposed leader must find a read that began after a newer write. Some keys are written often, and
+ * some only at the start, so that only a snapshot holds them. The others are written and deleted in
+ * turn.
  *
- * Writes come in random bursts, which find more bugs, or on an even schedule, which measures what a
- * client waits. As in wrk2, that schedule never waits for an answer.
+ * Writes come in random bursts without retries, which find more bugs, or on a schedule
+ * (schedule.h), which measures what a client waits. Reads may have a schedule too. It then replaces
+ * the reads after each scheduled write, whose barriers would change what it measures.
  *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
- * WRITING also ends at the plan's deadline, because whoever ordered it may have been killed. The
- * last two phases end when they are complete, or after half of `live_bound` each. */
+ * WRITING also ends at the plan's deadline, because whoever ordered it may have been killed. Before
+ * it ends, the open operations of the schedules get up to `live_bound`. The last two phases end
+ * when they are complete, or after half of `live_bound` each. */
 #ifndef NODE_PROCESS_WORKLOAD_H
 #define NODE_PROCESS_WORKLOAD_H
 
-#include "node/base/topology.h"
+#include "node/process/schedule.h"
 #include "proto/world.h"
 
-#define WORKLOAD_RATE_MAX    50 /* writes a second */
+#define WORKLOAD_RATE_MAX    50 /* writes, or reads, a second */
 #define WORKLOAD_RANKS       5  /* keys in each of the two tables */
 #define WORKLOAD_KEYS        (2 * WORKLOAD_RANKS)
-#define WORKLOAD_WRITES_MAX  2   /* pending at one node */
+#define WORKLOAD_WRITES_MAX  2   /* pending at one node, besides those of the schedules */
 #define WORKLOAD_PENDING_MAX 8   /* writes and reads together */
 #define WORKLOAD_LEAD_IN_MS  500 /* before the schedule; the keys get their first contents then */
 
 struct workload_plan {
-    uint32_t rate; /* writes a second, 1 to WORKLOAD_RATE_MAX */
+    uint32_t rate, reads; /* writes and reads a second, up to WORKLOAD_RATE_MAX; not both 0 */
     uint64_t seed;
-    bool even;
+    bool even;               /* the writes have a schedule */
+    bool local;              /* the kind of the scheduled reads */
+    struct duration timeout; /* of the schedules; 0: that of the profile */
     struct duration at_most; /* how long it writes; 0: until it is ended */
 };
 
@@ -44,7 +49,7 @@ struct workload_request {
 
 struct workload_node {
     bool up;
-    bool spare;      /* it has answered the last read as no member */
+    bool silent;     /* its link has timed out */
     uint32_t unread; /* the keys that are yet to be read back here, a bit each */
     struct workload_request pending[WORKLOAD_PENDING_MAX]; /* the writes come first */
 };
@@ -56,13 +61,15 @@ struct workload {
     enum workload_phase phase;
     struct workload_plan plan;
     struct instant next, phase_until;
-    struct instant due; /* the next write of the even schedule */
-    uint64_t number;    /* of the last request */
-    uint64_t unheard;   /* the nodes that have answered no read yet, as a proc_set */
-    uint32_t written;   /* the keys with an acknowledged write, a bit each */
-    uint32_t dirty;     /* the keys that may have a content */
-    uint32_t filled;    /* the keys whose last request gave them a content */
+    struct instant burst_at;
+    bool ending;      /* WRITING waits only for the open operations of the schedules */
+    uint64_t number;  /* of the last request */
+    uint64_t unheard; /* the nodes that have answered no read yet, as a proc_set */
+    uint32_t written; /* the keys with an acknowledged write, a bit each */
+    uint32_t dirty;   /* the keys that may have a content */
+    uint32_t filled;  /* the keys whose last request gave them a content */
     struct workload_node nodes[PROCS_MAX + 1];
+    struct schedule writes, reads;
 };
 
 /* `topology` and `world` must outlive the workload. The caller connects to the nodes. */
@@ -74,6 +81,9 @@ void workload_end(struct workload *w, struct instant now);
 void workload_clear(struct workload *w, struct instant now);
 /* LINK_OPERATOR to a process came up or went down. */
 void workload_link(struct workload *w, struct proc_id peer, bool up);
+/* It went down because the process was silent. A client without heartbeats would not notice that,
+ * so the schedules go on choosing the node, and their requests time out. */
+void workload_silence(struct workload *w, struct proc_id peer);
 /* Handle a node's answer. Unexpected answers are ignored. */
 void workload_answer(struct workload *w, struct instant now, struct proc_id peer,
                      const struct msg_op_done *m);

@@ -4,6 +4,7 @@
 #include "node/base/valid.h"
 #include "node/registry/registry_row.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* The context of the batch that is being applied. */
@@ -501,6 +502,30 @@ struct proc_id registry_first_living(const struct registry *r, uint32_t group)
 const char *registry_forward(const struct registry *r, const char *number)
 {
     return registry_row_forward(r, number);
+}
+
+void registry_texts(const struct registry *r, enum command table, const char *after,
+                    struct msg_op_texts *ret_page)
+{
+    const bool forwards = table == COMMAND_FORWARD;
+    ret_page->rows_n = 0;
+    ret_page->last = true;
+
+    for (uint32_t i = 0; i < (forwards ? r->forwards_n : r->settings_n); i++) {
+        const char *key = forwards ? r->forwards[i].number : r->settings[i].key;
+        if (strcmp(key, after) <= 0) {
+            continue;
+        }
+        if (ret_page->rows_n == MAX_op_text) {
+            ret_page->last = false;
+            return;
+        }
+
+        struct msg_op_text *row = &ret_page->rows[ret_page->rows_n++];
+        snprintf(row->key, sizeof row->key, "%s", key);
+        snprintf(row->value, sizeof row->value, "%s",
+                 forwards ? r->forwards[i].to : r->settings[i].value);
+    }
 }
 
 const char *registry_config(const struct registry *r, const char *key)

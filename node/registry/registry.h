@@ -152,5 +152,9 @@ struct proc_id registry_first_living(const struct registry *r, uint32_t group);
 /* The number to which calls for `number` are forwarded; NULL if there is no forward. */
 const char *registry_forward(const struct registry *r, const char *number);
 const char *registry_config(const struct registry *r, const char *key);
+/* Fill in the rows of a page, and `last`: the forwards (COMMAND_FORWARD) or settings that follow
+ * the key `after`, in the order of their keys. */
+void registry_texts(const struct registry *r, enum command table, const char *after,
+                    struct msg_op_texts *ret_page);
 
 #endif

@@ -38,7 +38,7 @@ given:
   - {{step: healthy, within: 20s, text: the cluster is healthy}}
   - {{step: lead, target: sub1, within: 5s, text: sub1 leads}}
   - {{step: look_on, within: 3s, text: calls begin}}
-faults:
+{client}faults:
 {faults}"""
 
 
@@ -48,10 +48,11 @@ class Row:
     figure: str
     faults: tuple[str, ...]  # half a second apart
     topology: str = "small"
+    client: str = ""  # lines for the scenario
 
     def scenario(self) -> str:
         lines = (f"  - {{at: {n / 2}s, for: {LASTS_S - n / 2}s, fault: {fault}}}\n" for n, fault in enumerate(self.faults))
-        return SCENARIO.format(topology=self.topology, faults="".join(lines))
+        return SCENARIO.format(topology=self.topology, client=self.client, faults="".join(lines))
 
 
 def of_sub1(fault: str, figure: str = "phones_cost_ms") -> Row:
@@ -66,6 +67,11 @@ def slow_followers(latency: str) -> tuple[str, ...]:
     return tuple(f"disk_slow, latency: {latency}, target: {node}" for node in ("pub", "sub2"))
 
 
+def of_client(figure: str, fault: str, read: str = "linearizable") -> Row:
+    return Row(f"{figure.split('_')[0]}: {fault}", figure, (fault,), client=f"writes: 20\nreads: 20\nread: {read}\n")
+
+
+FAR = 'slow, target: "all:nodes", latency: 20ms'
 CRASH = "crash, target: sub1"
 ROWS = [
     *(of_sub1(fault, "elect_ms") for fault in ("crash", "stop", "rot")),
@@ -100,6 +106,12 @@ ROWS = [
     Row("remove", "phones_cost_ms", ("remove, target: sub1",), "five-nodes"),
     Row("replace", "phones_cost_ms", ("replace, target: sub1",), "five-nodes"),
     Row("entry", "callers_cost_ms", ("entry, target: cube1",), "cvp"),
+    of_client("write_p50_ms", FAR),
+    of_client("write_max_ms", "hang, target: pub"),
+    of_client("write_max_ms", "hang, target: sub1"),
+    of_client("read_p50_ms", FAR),
+    of_client("read_max_ms", "hang, target: pub"),
+    of_client("stale_max_ms", 'partition, sides: "pub / sub1,sub2"', "local"),
 ]
 
 

@@ -29,6 +29,9 @@ ADDED = {
     "branch": "2",
     "lookups": "50",
     "writes": "20",
+    "reads": "5",
+    "read": "local",
+    "client_timeout": "200ms",
     "snapshot_every": "40",
     "partition": "[islands]",
     "needs": "[majority]",
@@ -48,6 +51,7 @@ NOT_ADDED = {
     "name", "number", "title", "backends", "topology", "target", "triggers", "given", "when", "then", "finally",  # each has or gets them
     "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
     "raft_bug",  # it is meant to fail
+    "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
 }
 
 # Every sample has the cases that once failed.

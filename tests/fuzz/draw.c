@@ -307,6 +307,8 @@ static void row(struct fields *f, const char *name, const char *type, void *at, 
 #define PART(NAME, word, Pb)                                             \
     static void rows_part_##word(struct fields *f, struct msg_##word *m) \
     {                                                                    \
+        (void)f;                                                         \
+        (void)m;                                                         \
         FIELDS_##NAME(ROW)                                               \
     }
 PART_MAP(PART)

@@ -1,5 +1,6 @@
 #include "cluster/chaos/runner/scenario_order.h"
 
+#include "cluster/chaos/runner/scenario_request.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
@@ -8,34 +9,13 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
-#define PHONES_TRIED   64
-#define OUTSIDE_NUMBER 20
-#define NUMBERS_REUSED 50 /* after so many writes, so that the registry does not fill up */
+#define PHONES_TRIED 64
 
 /* -- Orders to one process. -- */
 
 static int send_order(struct scenario_step_state *st, struct proc_id to, const struct msg *order)
 {
     return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
-}
-
-/* Each write forwards another phone, so that its entry can be told from the others. A site with
- * one phone forwards it to another number each time. */
-static int write_entry(struct scenario_step_state *st, struct proc_id node)
-{
-    const struct topology *t = &st->cluster->topology;
-    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
-    struct msg_op_command *c = &order.op_command;
-
-    const struct device_id phone = {t->phones_n - st->writes++ % NUMBERS_REUSED % t->phones_n};
-    const struct device_id to = {1};
-    snprintf(c->number, sizeof c->number, "%s", topology_device_number(t, phone));
-    if (t->phones_n == 1) {
-        snprintf(c->to, sizeof c->to, "%u", OUTSIDE_NUMBER + st->writes);
-    } else if (!device_id_eq(to, phone)) {
-        snprintf(c->to, sizeof c->to, "%s", topology_device_number(t, to));
-    }
-    return send_order(st, node, &order);
 }
 
 static int register_phone(struct scenario_step_state *st)
@@ -143,7 +123,10 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
         return recover(st, node);
     }
     if (step->step == SCENARIO_WRITE) {
-        return write_entry(st, node);
+        return scenario_request_write(st, step, node);
+    }
+    if (step->step == SCENARIO_READ) {
+        return scenario_request_read(st, step, node);
     }
 
     const enum op_verb verb = step->step == SCENARIO_TIME_OUT ? OP_VERB_TIME_OUT : OP_VERB_SNAPSHOT;

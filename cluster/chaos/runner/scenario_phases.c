@@ -38,7 +38,9 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
         char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
         int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology)) +
                      duration_to_ms(p->state.overtime);
-        if (code == OUTCOME_TIMEOUT) {
+        if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_READ) {
+            snprintf(observed, sizeof observed, "%s", p->state.why);
+        } else if (code == OUTCOME_TIMEOUT) {
             snprintf(observed, sizeof observed, "not within %g s: %s", (double)ms / 1000,
                      p->state.why);
         } else {

@@ -4,6 +4,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
+#include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/sim_run.h"
@@ -12,10 +13,12 @@
 #include "cluster/judge/recording/step_checks.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/sim/audit/audit.h"
+#include "cluster/sim/sim_disk.h"
 #include "cluster/sim/sim_world.h"
 #include "cluster/site/topology_notes.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
@@ -314,6 +317,9 @@ static const char *why_unaudited(const struct scenario *s)
     if (s->raft_bug != SCENARIO_BUG_NONE) {
         return "raft_bug breaks Raft on purpose";
     }
+    if (s->logs_count > 0) {
+        return "the audit has not seen how the given logs were written";
+    }
     return s->lesson != 0 ? "a lesson has the same checks as in the classroom" : NULL;
 }
 
@@ -516,6 +522,19 @@ static struct sim_raft_options raft_options(const struct scenario *s)
                                          s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
 }
 
+static void preset_logs(struct scenario_sim *s)
+{
+    const struct scenario *scenario = s->options->scenario;
+    for (uint32_t i = 0; i < scenario->logs_count; i++) {
+        const struct scenario_log *log = &scenario->logs[i];
+        const struct proc_id node = topology_proc_named(&s->cluster.topology, log->node);
+        if (proc_set_has(design_kind(&s->cluster.topology, PROC_NODE), node)) {
+            sim_disk_preset(sim_proc_disk(sim_world_proc(s->world, node)), log->terms,
+                            log->terms_count, scenario_logs_term(scenario));
+        }
+    }
+}
+
 int scenario_sim_warn(const struct scenario_sim_options *options)
 {
     struct scenario_sim *s = memory_new(1, sizeof *s);
@@ -550,6 +569,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .raft = raft_options(options->scenario),
         .context = s,
         .answer = on_answer});
+    preset_logs(s);
     link_delay_simulate(options->scenario, s->world);
     s->client = operator_open_over(&s->cluster.topology, ask, s);
     s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);

@@ -506,6 +506,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_TRAFFIC_OFF:
     case SCENARIO_TIME_OUT:
     case SCENARIO_WRITE:
+    case SCENARIO_READ:
     case SCENARIO_REGISTER:
     case SCENARIO_ADD:
     case SCENARIO_REMOVE:

@@ -81,6 +81,7 @@ struct scenario_step_state {
     char put_off[3 * SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
     bool writing;             /* the workload has begun, and not yet ended */
     uint32_t writes;          /* by WRITE steps */
+    char written[NUMBER_LEN]; /* the number of the last one */
     bool traffic_off;         /* a step has stopped new calls */
     struct duration overtime; /* what long calls added to the limit of the last step */
     struct scenario_forward forward;

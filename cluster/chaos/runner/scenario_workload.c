@@ -15,9 +15,9 @@
 #define POLL_MS       50
 #define RESTART_STEPS 7 /* a step `restart` plays so many steps for each process */
 
-static bool has_writes(const struct scenario_step_state *st)
+static bool has_workload(const struct scenario_step_state *st)
 {
-    return st->scenario != NULL && scenario_writes(st->scenario) > 0;
+    return st->scenario != NULL && scenario_writes(st->scenario) + st->scenario->reads > 0;
 }
 
 static int64_t steps_us(const struct topology *t, const struct scenario_step *steps, uint32_t n)
@@ -46,19 +46,32 @@ static uint32_t at_most_s(const struct scenario *s, const struct topology *t)
     return (uint32_t)min(us / 1000000 + 1, (int64_t)UINT32_MAX);
 }
 
-/* Returns whether the workload is known to be at work. */
-static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
+static struct workload_plan plan_of(const struct scenario *s)
 {
-    const bool even = !scenario_file_is_random(st->scenario);
+    return (struct workload_plan){.rate = scenario_writes(s),
+                                  .reads = s->reads,
+                                  .even = !scenario_file_is_random(s),
+                                  .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
+                                  .timeout = {max(scenario_entries_us(s->client_timeout), 0)}};
+}
+
+/* A plan without writes and reads ends the workload. Returns whether it is known to be at work. */
+static bool order(const struct scenario_step_state *st, struct workload_plan plan)
+{
     if (st->ops->world != NULL) {
-        sim_world_workload(st->ops->world, rate, even);
-        return rate > 0;
+        sim_world_workload(st->ops->world, plan);
+        return plan.rate + plan.reads > 0;
     }
 
     const struct topology *t = &st->cluster->topology;
     const uint64_t recorders = design_kind(t, PROC_RECORDER);
     struct msg m = {.kind = MSG_OP_COMMAND,
-                    .op_command = {.verb = OP_VERB_WORKLOAD, .value = rate, .even = even}};
+                    .op_command = {.verb = OP_VERB_WORKLOAD,
+                                   .value = plan.rate,
+                                   .even = plan.even,
+                                   .reads = plan.reads,
+                                   .local = plan.local,
+                                   .timeout_ms = (uint32_t)duration_to_ms(plan.timeout)}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
     snprintf(m.op_command.to, sizeof m.op_command.to, "%u", at_most_s(st->scenario, t));
 
@@ -74,17 +87,17 @@ static bool set_rate(const struct scenario_step_state *st, uint32_t rate)
 
 bool scenario_workload_spans_steps(const struct scenario *s)
 {
-    return s->writes > 0 && !scenario_file_is_random(s);
+    return s->writes + s->reads > 0 && !scenario_file_is_random(s);
 }
 
 void scenario_workload_begin(struct scenario_step_state *st)
 {
-    if (!has_writes(st) || st->writing) {
+    if (!has_workload(st) || st->writing) {
         return;
     }
 
     st->writing = true;
-    if (!set_rate(st, scenario_writes(st->scenario))) {
+    if (!order(st, plan_of(st->scenario))) {
         outcome_progress("no forwards or settings are written: that needs a running recorder of "
                          "this release");
     }
@@ -92,7 +105,7 @@ void scenario_workload_begin(struct scenario_step_state *st)
 
 void scenario_workload_lead_in(struct scenario_step_state *st)
 {
-    if (has_writes(st) && !scenario_file_is_random(st->scenario)) {
+    if (has_workload(st) && !scenario_file_is_random(st->scenario)) {
         scenario_workload_begin(st);
         st->ops->pass_ms(st->ops->context, WORKLOAD_LEAD_IN_MS);
     }
@@ -102,14 +115,15 @@ void scenario_workload_end(struct scenario_step_state *st)
 {
     if (st->writing) {
         st->writing = false;
-        (void)set_rate(st, 0);
+        (void)order(st, (struct workload_plan){.rate = 0});
     }
 }
 
 void scenario_workload_await(const struct scenario_step_state *st)
 {
-    /* The workload gives up after live_bound. */
-    while (has_writes(st) && set_rate(st, 0) && !st->ops->interrupted(st->ops->context)) {
+    /* The workload gives up after twice live_bound. */
+    while (has_workload(st) && order(st, (struct workload_plan){.rate = 0}) &&
+           !st->ops->interrupted(st->ops->context)) {
         st->ops->pass_ms(st->ops->context, POLL_MS);
     }
 }

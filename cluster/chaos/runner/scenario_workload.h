@@ -1,5 +1,5 @@
-/* scenario_workload: starts and ends the workload of writes (node/process/workload.h), which the
- * first recorder runs, or the simulation. A scenario without writes is left alone. */
+/* scenario_workload: starts and ends the workload (node/process/workload.h), which the first
+ * recorder runs, or the simulation. A scenario without writes and reads is left alone. */
 #ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_WORKLOAD_H
 #define CLUSTER_CHAOS_RUNNER_SCENARIO_WORKLOAD_H
 

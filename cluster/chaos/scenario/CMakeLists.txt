@@ -8,6 +8,7 @@ rehome_library(scenario
         scenario_file.c
         scenario_fit.c
         scenario_limits.c
+        scenario_logs.c
         scenario_needs.c
         scenario_show.c
         scenario_site.c

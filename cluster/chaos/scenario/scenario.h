@@ -53,7 +53,10 @@ enum scenario_field {
     SCENARIO_FIELD_ANSWER = 1 << 12,
     SCENARIO_FIELD_SHOW = 1 << 13,
     SCENARIO_FIELD_EVIDENCE = 1 << 14,
-    SCENARIO_FIELD_FAILS = 1 << 15
+    SCENARIO_FIELD_FAILS = 1 << 15,
+    SCENARIO_FIELD_NUMBER = 1 << 16,
+    SCENARIO_FIELD_VALUE = 1 << 17,
+    SCENARIO_FIELD_READ = 1 << 18
 };
 #define SCENARIO_FIELDS_BREAK (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
 #define SCENARIO_FIELDS_CUT   (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
@@ -61,6 +64,7 @@ enum scenario_field {
 #define SCENARIO_FIELDS_FLAP     (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
 #define SCENARIO_FIELDS_HEAL     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_HOW)
 #define SCENARIO_FIELDS_MESSAGES (SCENARIO_FIELD_MESSAGE | SCENARIO_FIELD_SIDES)
+#define SCENARIO_FIELDS_FORWARD  (SCENARIO_FIELD_NUMBER | SCENARIO_FIELD_VALUE)
 #define SCENARIO_FIELDS_QUESTION (SCENARIO_FIELD_CHOICES | SCENARIO_FIELD_ANSWER)
 
 /* X(NAME, word, required fields, optional fields, meaning) */
@@ -132,8 +136,12 @@ enum scenario_field {
       "wait until all members hold the same state; if SIP phones or your own CTI client are in "   \
       "use, reaching the time limit is no failure")                                                \
     X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
-    X(WRITE, write, SCENARIO_FIELD_TARGET, 0,                                                      \
-      "ask `target` for one entry, which sets the forwarding of one of the last phones")           \
+    X(WRITE, write, SCENARIO_FIELD_TARGET, SCENARIO_FIELDS_FORWARD,                                \
+      "ask `target` to forward `number` to `value`, or else one of the last phones; that makes "   \
+      "one entry")                                                                                 \
+    X(READ, read, SCENARIO_FIELD_TARGET, SCENARIO_FIELDS_FORWARD | SCENARIO_FIELD_READ,            \
+      "ask `target` for the forward of `number`, by a local or linearizable `read`; with "         \
+      "`value`, the answer must be that")                                                          \
     X(REGISTER, register, 0, 0,                                                                    \
       "make the first idle phone of a fleet, among the site's first 64, register again")           \
     X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
@@ -172,6 +180,9 @@ enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
  * any node accepts. */
 enum scenario_write { SCENARIO_WRITE_NONE, SCENARIO_WRITE_CONFIG, SCENARIO_WRITE_FORWARD };
 
+/* The kind of a read. */
+enum scenario_read { SCENARIO_READ_NONE, SCENARIO_READ_LOCAL, SCENARIO_READ_LINEARIZABLE };
+
 struct scenario_step {
     enum scenario_step_kind step;
     /* Zero or empty: not specified. */
@@ -186,6 +197,8 @@ struct scenario_step {
     enum cut_net net;
     bool reject, one_way;
     enum scenario_write write;
+    char number[NUMBER_LEN], value[NUMBER_LEN];
+    enum scenario_read read;
     uint32_t message;
     char by[FAULT_PARAMS_LEN];
     char choices[SCENARIO_TEXT_LEN], answer[SCENARIO_TEXT_LEN];
@@ -200,7 +213,7 @@ struct scenario_step {
 /* What the picture of a lesson can show (cluster/web/live/client/src/lesson). */
 #define SCENARIO_PANELS                                                                       \
     "servers phone registry roles logs commits messages heartbeats timers terms votes match " \
-    "phones comparison"
+    "phones comparison forwards requests grid"
 
 /* Whether the page pauses at a step, and shows its text. */
 static inline bool scenario_is_caption(const struct scenario_step *step)
@@ -258,6 +271,13 @@ struct scenario_site {
     uint32_t cti_clients;    /* all-events clients of each PG pair; 0: no CTI Server */
 };
 
+/* The log with which a simulated node starts (scenario_logs.h). */
+struct scenario_log {
+    char node[NAME_LEN];
+    uint32_t *terms; /* of its entries */
+    uint32_t terms_count;
+};
+
 struct scenario_trigger {
     char name[NAME_LEN];
     enum fault_kind how;
@@ -298,10 +318,13 @@ struct scenario {
     uint32_t given_count, when_count, then_count, finally_count;
     struct scenario_entry *faults; /* in the order of time */
     uint32_t faults_count;
-    bool lose_quorum; /* the faults may affect a majority of the nodes */
-    bool exact;       /* its times are kept to the microsecond (nemesis.h) */
-    uint32_t lookups; /* registry lookups a second, for REG-3; 0: the default */
-    uint32_t writes;  /* of the workload, a second; 0: the default */
+    bool lose_quorum;        /* the faults may affect a majority of the nodes */
+    bool exact;              /* its times are kept to the microsecond (nemesis.h) */
+    uint32_t lookups;        /* registry lookups a second, for REG-3; 0: the default */
+    uint32_t writes;         /* of the workload, a second; 0: the default */
+    uint32_t reads;          /* the same, on a schedule */
+    enum scenario_read read; /* their kind, and that of the steps; NONE: linearizable */
+    char client_timeout[FAULT_PARAMS_LEN]; /* of the workload; "": the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;
     /* What a person did in the classroom, in the order of time. The steps above end where the first
@@ -318,6 +341,8 @@ struct scenario {
     char raft_latency[FAULT_PARAMS_LEN];
     uint32_t raft_batch;
     enum scenario_bug raft_bug;
+    struct scenario_log *logs;
+    uint32_t logs_count;
     char seed[NAME_LEN];          /* the default seed for `rehome sim`; may be "" */
     char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
 };

@@ -1,6 +1,7 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 
 #include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
@@ -21,6 +22,7 @@
 #define STEPS_MAX      160
 #define ROWS_MAX       32
 #define LATENCY_MAX_US 1000000
+#define TIMEOUT_MAX_US 60000000
 #define COUNT(a)       ((uint32_t)(sizeof(a) / sizeof(a)[0]))
 
 static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
@@ -85,6 +87,10 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("branch", MAYBE, struct scenario, branch),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     CYAML_FIELD_UINT("writes", MAYBE, struct scenario, writes),           \
+    CYAML_FIELD_UINT("reads", MAYBE, struct scenario, reads),             \
+    CYAML_FIELD_ENUM("read", CYAML_FLAG_STRICT | MAYBE, struct scenario, read, \
+                     scenario_steps_reads, COUNT(scenario_steps_reads)),  \
+    CYAML_FIELD_STRING("client_timeout", MAYBE, struct scenario, client_timeout, 1), \
     CYAML_FIELD_UINT("snapshot_every", MAYBE, struct scenario, snapshot_every), \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
     LIST(needs, MAYBE, word_schema, 8),                                   \
@@ -107,6 +113,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("raft_batch", MAYBE, struct scenario, raft_batch),   \
     CYAML_FIELD_ENUM("raft_bug", CYAML_FLAG_STRICT | MAYBE, struct scenario, raft_bug, \
                      bug_words, COUNT(bug_words)),                        \
+    LIST(logs, MAYBE, scenario_logs_schema, NODES_MAX),                   \
     LIST(actions, MAYBE, scenario_steps_schema, SCENARIO_ACTIONS_MAX)
 #define SCENARIO_FIELDS(frame)                                                       \
     HEAD_FIELDS(frame),                                                              \
@@ -120,7 +127,7 @@ static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
 
-/* A lesson, an experiment, and a file with faults or actions may omit the keys of its frame. */
+/* A lesson, an experiment, and a file with faults, actions or logs may omit its frame. */
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
@@ -296,7 +303,7 @@ static void judge_backends(struct yaml_file *f, const struct scenario *s,
         } else if (needs.simulation && strcmp(s->backends[i], "sim") != 0) {
             yaml_file_complain(
                 f, at, "write `backends: [sim]`",
-                "the backend %s cannot play this file: actions, raft_bug, and the "
+                "the backend %s cannot play this file: actions, raft_bug, logs, and the "
                 "steps drop, delay, duplicate, until and recover need the simulation",
                 s->backends[i]);
         } else if (needs.cuts && strcmp(s->backends[i], words[0]) == 0) {
@@ -476,20 +483,34 @@ static void judge_delay(struct yaml_file *f, const char *key, const char *time)
     }
 }
 
+static void judge_rate(struct yaml_file *f, const char *key, uint32_t rate, uint32_t most)
+{
+    if (has_key(f, key) && (rate == 0 || rate > most)) {
+        yaml_file_complain(f, yaml_file_at(f, "%s", key), NULL, "%s must be from 1 to %u", key,
+                           most);
+    }
+}
+
+static void judge_clients(struct yaml_file *f, const struct scenario *s)
+{
+    judge_rate(f, "lookups", s->lookups, PROBE_RATE_MAX);
+    judge_rate(f, "writes", s->writes, WORKLOAD_RATE_MAX);
+    judge_rate(f, "reads", s->reads, WORKLOAD_RATE_MAX);
+
+    const int64_t us = scenario_entries_us(s->client_timeout);
+    if (s->client_timeout[0] != '\0' && (us < 1000 || us > TIMEOUT_MAX_US)) {
+        yaml_file_complain(f, yaml_file_at(f, "client_timeout"),
+                           "for example 500ms; " NUMBER_TIME_UNITS,
+                           "client_timeout '%s' is not a time from 1ms to 60s", s->client_timeout);
+    }
+}
+
 static void judge_numbers(struct yaml_file *f, const struct scenario *s)
 {
     uint64_t seed = 0;
     if (s->seed[0] != '\0' && !number_read(s->seed, UINT64_MAX - 1, &seed)) {
         yaml_file_complain(f, yaml_file_at(f, "seed"), "for example 7",
                            "seed '%s' is not a whole number of 64 bits", s->seed);
-    }
-    if (has_key(f, "lookups") && (s->lookups == 0 || s->lookups > PROBE_RATE_MAX)) {
-        yaml_file_complain(f, yaml_file_at(f, "lookups"), NULL, "lookups must be from 1 to %d",
-                           PROBE_RATE_MAX);
-    }
-    if (has_key(f, "writes") && (s->writes == 0 || s->writes > WORKLOAD_RATE_MAX)) {
-        yaml_file_complain(f, yaml_file_at(f, "writes"), NULL, "writes must be from 1 to %d",
-                           WORKLOAD_RATE_MAX);
     }
 
     judge_delay(f, "raft_latency", s->raft_latency);
@@ -518,15 +539,21 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_name(f, s->name);
     judge_cluster(f, s);
     judge_numbers(f, s);
+    judge_clients(f, s);
+    scenario_logs_judge(f, s);
     judge_partition(f, s);
 
     struct scenario_steps_needs needs = scenario_steps_judge(f, s);
     const bool delays =
         scenario_entries_us(s->link_latency) > 0 || scenario_entries_us(s->link_jitter) > 0;
     needs.cuts = scenario_entries_judge(f, s) || needs.cuts || delays;
-    needs.simulation = needs.simulation || s->raft_bug != SCENARIO_BUG_NONE;
+    needs.simulation = needs.simulation || s->raft_bug != SCENARIO_BUG_NONE || s->logs_count > 0;
     if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);
+    }
+    if (s->logs_count > 0 && !has_key(f, "backends")) {
+        snprintf(s->backends[0], sizeof s->backends[0], "sim");
+        s->backends_count = 1;
     }
 
     judge_backends(f, s, needs);
@@ -539,8 +566,9 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
 {
     void *data = NULL;
     enum err err = opened;
-    const bool is_short = err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") ||
-                                            has_key(f, "lesson") || has_key(f, "sweep"));
+    const bool is_short =
+        err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") || has_key(f, "lesson") ||
+                          has_key(f, "sweep") || has_key(f, "logs"));
     if (err == ERR_OK) {
         err = yaml_schema_read(f, is_short ? &short_schema : &scenario_schema, &data);
     }

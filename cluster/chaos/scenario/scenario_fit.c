@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/scenario/all_nodes.h"
 #include "cluster/chaos/scenario/scenario_checks.h"
+#include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/bundled_files.h"
@@ -141,6 +142,14 @@ static void judge_steps(struct fit *f, const char *phase, const struct scenario_
         const bool derived = (step->step == SCENARIO_BREAK || step->step == SCENARIO_HEAL) &&
                              strcmp(step->target, SCENARIO_ITS_BACKUP) == 0;
         judge_whom(f, phase, i, derived ? "" : step->target, step->sides);
+
+        if (step->number[0] != '\0' &&
+            !device_id_some(topology_number(f->topology, step->number))) {
+            yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].number", phase, i),
+                               "take the number of one of its `phones`",
+                               "there is no number '%s' in the topology '%s'", step->number,
+                               f->topology->name);
+        }
     }
 }
 
@@ -179,6 +188,7 @@ static enum err judge_file(struct fit *f, const struct topology *topology_or_nul
             for (uint32_t i = 0; i < s->faults_count; i++) {
                 judge_fault(f, i);
             }
+            scenario_logs_fit(&f->file, s, f->topology);
         }
         judge_results(f);
         err = f->file.faults == 0 ? ERR_OK : ERR_INVALID;

@@ -21,6 +21,9 @@ static const cyaml_strval_t net_words[] = {{"visible", CUT_VISIBLE}, {"private",
 static const cyaml_strval_t write_words[] = {{"config", SCENARIO_WRITE_CONFIG},
                                              {"forward", SCENARIO_WRITE_FORWARD}};
 
+const cyaml_strval_t scenario_steps_reads[2] = {{"local", SCENARIO_READ_LOCAL},
+                                                {"linearizable", SCENARIO_READ_LINEARIZABLE}};
+
 static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_STRING("at", MAYBE, struct scenario_step, at, 1),
     CYAML_FIELD_ENUM("step", CYAML_FLAG_STRICT, struct scenario_step, step, step_words,
@@ -49,6 +52,10 @@ static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_STRING("show", MAYBE, struct scenario_step, show, 1),
     CYAML_FIELD_STRING("evidence", MAYBE, struct scenario_step, evidence, 1),
     CYAML_FIELD_STRING("fails", MAYBE, struct scenario_step, fails, 1),
+    CYAML_FIELD_STRING("number", MAYBE, struct scenario_step, number, 1),
+    CYAML_FIELD_ENUM("read", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, read,
+                     scenario_steps_reads, COUNT(scenario_steps_reads)),
+    CYAML_FIELD_STRING("value", MAYBE, struct scenario_step, value, 1),
     CYAML_FIELD_END};
 
 const cyaml_schema_value_t scenario_steps_schema = {
@@ -72,7 +79,10 @@ static const struct {
               {SCENARIO_FIELD_ANSWER, "answer"},
               {SCENARIO_FIELD_SHOW, "show"},
               {SCENARIO_FIELD_EVIDENCE, "evidence"},
-              {SCENARIO_FIELD_FAILS, "fails"}};
+              {SCENARIO_FIELD_FAILS, "fails"},
+              {SCENARIO_FIELD_NUMBER, "number"},
+              {SCENARIO_FIELD_VALUE, "value"},
+              {SCENARIO_FIELD_READ, "read"}};
 
 #define STEP_MUST(name, word, must, may, meaning) must,
 #define STEP_MAY(name, word, must, may, meaning)  (must) | (may),
@@ -188,6 +198,10 @@ static void judge_fields(const struct place *p)
         yaml_file_complain(p->file, node_of(p, "count"), NULL,
                            "the step %s needs a count of at least 1", word);
     }
+    if (step->step == SCENARIO_WRITE && step->number[0] != '\0' && step->value[0] == '\0') {
+        yaml_file_complain(p->file, node_of(p, "number"), "add `value: NUMBER`, or `value: off`",
+                           "the step %s needs a value for that number", word);
+    }
     if (is_tampering(step) && (step->message != 0) == (step->sides[0] != '\0')) {
         yaml_file_complain(p->file, node_of(p, "message"), NULL,
                            "the step %s needs either message or sides", word);
@@ -286,6 +300,10 @@ static void judge_action(const struct place *p)
     judge_key(p, "within", false, false);
     judge_key(p, "under", false, false);
     judge_key(p, "branch", false, false);
+    if (step->step == SCENARIO_READ && step->value[0] != '\0') {
+        yaml_file_complain(p->file, node_of(p, "value"), "put the step into `when`",
+                           "an action does not wait, so it cannot expect a value");
+    }
     if (!scenario_is_action(step)) {
         yaml_file_complain(p->file, node_of(p, "step"), "put it into `when`",
                            "the step %s takes time, so it cannot be an action",

@@ -7,7 +7,9 @@
 
 #define SCENARIO_STEPS_RUN_US INT64_C(3600000000) /* the latest time of an action */
 
-extern const cyaml_schema_value_t scenario_steps_schema; /* of one step */
+extern const cyaml_schema_value_t scenario_steps_schema;
+/* The words for the kinds of read. */
+extern const cyaml_strval_t scenario_steps_reads[2]; /* of one step */
 
 /* What the steps need of a backend. */
 struct scenario_steps_needs {

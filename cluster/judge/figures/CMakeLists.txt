@@ -1,5 +1,6 @@
 rehome_library(figures PURE
     SOURCES
+        client_figures.c
         clients.c
         dropped_calls.c
         effects.c
@@ -11,6 +12,8 @@ rehome_library(figures PURE
         exercised.c
         fault_words.c
         replication.c
+        request.c
+        request_log.c
         routing_pause.c
         site_devices.c
         site_faults.c
@@ -18,10 +21,11 @@ rehome_library(figures PURE
         site_procs.c
         site_service.c
         site_state.c
+        staleness.c
         stalls.c
         timings.c
         tradeoff.c
-        write_waits.c
+        waits.c
     USES base)
 
 rehome_test(clients USES figures)
@@ -29,6 +33,6 @@ rehome_test(dropped_calls USES figures config)
 rehome_test(tradeoff USES figures check good_run)
 rehome_test(exercised USES figures check good_run)
 rehome_test(replication USES figures)
-rehome_test(write_waits USES figures)
+rehome_test(client_figures USES figures)
 rehome_test(site_state USES figures)
 rehome_test(effects USES figures check good_run)

@@ -232,9 +232,7 @@ static void take_raft_state(struct effects *all, const struct event *e)
     struct effect *f = behind_change(all, cause, e->at.us);
     if (f != NULL) {
         timings_unsteady(&f->timings, e->at.us);
-        if (!proc_id_eq(all->leader, e->proc)) {
-            timings_first(&f->timings, &f->timings.elect, e->at.us);
-        }
+        timings_first(&f->timings, &f->timings.elect, e->at.us);
     }
     all->leader = e->proc;
 }

@@ -14,7 +14,7 @@ struct timings {
 
     /* After the fault. */
     int64_t detect;                              /* the first process noticed */
-    int64_t elect;                               /* a new Raft leader was elected */
+    int64_t elect;                               /* a Raft leader was elected, perhaps the same */
     int64_t first_rehome, p50, p99, last_rehome; /* idle devices were registered again */
     int64_t pg_active;                           /* the other PG side had control */
     int64_t routed;                              /* callers reached agents again */

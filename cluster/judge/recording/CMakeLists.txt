@@ -10,6 +10,7 @@ rehome_library(recording
         ending_reason.c
         exercised_json.c
         jepsen.c
+        jepsen_forwards.c
         json_text.c
         judged.c
         ledger_list.c

@@ -5,35 +5,137 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
+#include <jansson.h>
 #include <stdlib.h>
 
-struct step {
-    struct device_id device;
-    struct linear_op op;
-    uint32_t client;
-};
-
 struct line {
-    int64_t at;
+    struct jepsen_moment at;
     bool is_return;
-    struct step *of;
+    struct jepsen_operation *of;
 };
 
 struct export
 {
-    struct step *operations;
-    struct line *lines;
+    const struct topology *topology;
+    struct jepsen_operation *operations;
     size_t n;
 };
 
+/* -- Lines. -- */
+
+/* At equal times invocations sort before returns, so that the operations count as concurrent. */
+static int by_time(const void *a, const void *b)
+{
+    const struct line *x = a;
+    const struct line *y = b;
+    if (x->at.us != y->at.us) {
+        return compare(x->at.us, y->at.us);
+    }
+    if (x->at.order != y->at.order) {
+        return compare(x->at.order, y->at.order);
+    }
+    if (x->is_return != y->is_return) {
+        return x->is_return ? 1 : -1;
+    }
+    return compare(x->of, y->of);
+}
+
+static const char *type_of(const struct line *l)
+{
+    if (!l->is_return) {
+        return "invoke";
+    }
+    return l->at.us == JEPSEN_NEVER ? "info" : "ok";
+}
+
+/* A forward may go to any text. Porcupine's parser looks for quotes, so none is left in it. */
+static void write_string(FILE *f, const char *text)
+{
+    fputc('"', f);
+    for (const unsigned char *at = (const unsigned char *)text; *at != '\0'; at++) {
+        fprintf(f, *at < ' ' || *at == '"' || *at == '\\' ? "\\u%04x" : "%c", *at);
+    }
+    fputc('"', f);
+}
+
+static void write_line(FILE *f, const struct line *l)
+{
+    fprintf(f, "{:process %u, :type :%s, :f :%s, :key ", l->of->client, type_of(l),
+            l->of->reads ? "get" : "put");
+    write_string(f, l->of->key);
+
+    fputs(", :value ", f);
+    if (l->of->reads && !l->is_return) {
+        fputs("nil", f);
+    } else {
+        write_string(f, l->of->value);
+    }
+    fputs("}\n", f);
+}
+
+/* A register of Knossos starts as nil, and a key of Porcupine as "". A completed write of "" before
+ * all other lines gives each key the same start in both. */
+static void write_starts(FILE *f, const struct jepsen_operation *all, size_t n)
+{
+    json_t *started = json_object();
+    for (size_t i = 0; i < n; i++) {
+        if (json_object_get(started, all[i].key) != NULL) {
+            continue;
+        }
+        json_object_set_new_nocheck(started, all[i].key, json_true());
+
+        struct jepsen_operation start = {.key = all[i].key, .value = ""};
+        write_line(f, &(struct line){.is_return = false, .of = &start});
+        write_line(f, &(struct line){.is_return = true, .of = &start});
+    }
+    json_decref(started);
+}
+
+/* A Jepsen client has one operation open at a time. Reuse an idle client, or else add a new one. */
+static void write_lines(FILE *f, const struct line *lines, size_t n)
+{
+    uint32_t *idle = memory_new(n + 1, sizeof *idle);
+    uint32_t clients = 0;
+    uint32_t idle_n = 0;
+
+    for (const struct line *l = lines; l < lines + n; l++) {
+        if (l->is_return) {
+            idle[idle_n++] = l->of->client;
+        } else if (idle_n > 0) {
+            l->of->client = idle[--idle_n];
+        } else {
+            l->of->client = clients++;
+        }
+        write_line(f, l);
+    }
+    free(idle);
+}
+
+void jepsen_write_operations(FILE *f, struct jepsen_operation *all, size_t n)
+{
+    struct line *lines = memory_new(2 * n + 1, sizeof *lines);
+    for (size_t i = 0; i < n; i++) {
+        lines[2 * i] = (struct line){all[i].call, false, &all[i]};
+        lines[2 * i + 1] = (struct line){all[i].answer, true, &all[i]};
+    }
+    qsort(lines, 2 * n, sizeof *lines, by_time);
+
+    write_starts(f, all, n);
+    write_lines(f, lines, 2 * n);
+    free(lines);
+}
+
+/* -- Registrations. -- */
+
 static void add(struct export *s, uint32_t device, const struct linear_op *op)
 {
-    struct step *o = &s->operations[s->n];
-    *o = (struct step){.device = {device}, .op = *op};
-
-    s->lines[2 * s->n] = (struct line){op->call, false, o};
-    s->lines[2 * s->n + 1] = (struct line){op->answer, true, o};
-    s->n++;
+    const char *name = topology_device_name(s->topology, (struct device_id){device});
+    s->operations[s->n++] = (struct jepsen_operation){
+        .key = name != NULL ? name : "",
+        .value = proc_id_some(op->node) ? topology_name(s->topology, op->node) : "",
+        .reads = op->kind == LINEAR_LOOKUP,
+        .call = {op->call, 0},
+        .answer = {op->answer == LINEAR_NEVER ? JEPSEN_NEVER : op->answer, 0}};
 }
 
 /* Add the writes that the registry makes itself: it releases devices from their nodes, and opens
@@ -69,91 +171,13 @@ static void add_registry_writes(struct export *s, const struct history *h, uint3
     }
 }
 
-/* At equal times invocations sort before returns, so that the operations count as concurrent. */
-static int by_time(const void *a, const void *b)
-{
-    const struct line *x = a;
-    const struct line *y = b;
-    if (x->at != y->at) {
-        return compare(x->at, y->at);
-    }
-    if (x->is_return != y->is_return) {
-        return x->is_return ? 1 : -1;
-    }
-    return compare(x->of, y->of);
-}
-
-static const char *type_of(const struct line *l)
-{
-    if (!l->is_return) {
-        return "invoke";
-    }
-    return l->at == LINEAR_NEVER ? "info" : "ok";
-}
-
-/* Names need no escaping: node/base/name.h allows only letters, digits and a few signs. */
-static void write_line(FILE *f, const struct history *h, const struct line *l)
-{
-    const struct linear_op *op = &l->of->op;
-    struct device_info info = {0};
-    (void)topology_device(h->topology, l->of->device, &info);
-
-    fprintf(f, "{:process %u, :type :%s, :f :%s, :key \"%s\", :value ", l->of->client, type_of(l),
-            op->kind == LINEAR_LOOKUP ? "get" : "put", info.name);
-
-    if (op->kind == LINEAR_LOOKUP && !l->is_return) {
-        fputs("nil}\n", f);
-    } else {
-        fprintf(f, "\"%s\"}\n", proc_id_some(op->node) ? topology_name(h->topology, op->node) : "");
-    }
-}
-
-/* A register of Knossos starts as nil, and a key of Porcupine as "". A completed write of "" before
- * all other lines gives each key the same start in both. */
-static void write_starts(FILE *f, const struct history *h, const struct export *s, bool *started)
-{
-    for (size_t i = 0; i < s->n; i++) {
-        const struct device_id device = s->operations[i].device;
-        if (started[device.v]) {
-            continue;
-        }
-        started[device.v] = true;
-
-        struct step start = {.device = device, .op = {.kind = LINEAR_REGISTER}};
-        write_line(f, h, &(struct line){.is_return = false, .of = &start});
-        write_line(f, h, &(struct line){.is_return = true, .of = &start});
-    }
-}
-
-/* A Jepsen client has one operation open at a time. Reuse an idle client, or else add a new one. */
-static void write_all(FILE *f, const struct history *h, struct export *s, uint32_t *idle)
-{
-    uint32_t clients = 0;
-    uint32_t idle_n = 0;
-    qsort(s->lines, 2 * s->n, sizeof s->lines[0], by_time);
-
-    for (const struct line *l = s->lines; l < s->lines + 2 * s->n; l++) {
-        if (l->is_return) {
-            idle[idle_n++] = l->of->client;
-        } else if (idle_n > 0) {
-            l->of->client = idle[--idle_n];
-        } else {
-            l->of->client = clients++;
-        }
-        write_line(f, h, l);
-    }
-}
-
 void jepsen_write(FILE *f, const struct history *h)
 {
     struct operations operations;
     operations_find(h, &operations);
     const size_t capacity =
         operations.n + h->events_n + 1; /* a write of the registry has an event */
-    struct export s = {memory_new(capacity, sizeof s.operations[0]),
-                       memory_new(2 * capacity, sizeof s.lines[0]), 0};
-    uint32_t *idle = memory_new(capacity, sizeof *idle);
-    bool *started = memory_new((size_t)h->devices_n + 1, sizeof *started);
+    struct export s = {h->topology, memory_new(capacity, sizeof s.operations[0]), 0};
 
     for (size_t i = 0; i < operations.n; i++) {
         add(&s, operations.all[i].device, &operations.all[i].op);
@@ -161,12 +185,8 @@ void jepsen_write(FILE *f, const struct history *h)
     for (uint32_t device = 1; device <= h->devices_n; device++) {
         add_registry_writes(&s, h, device);
     }
-    write_starts(f, h, &s, started);
-    write_all(f, h, &s, idle);
+    jepsen_write_operations(f, s.operations, s.n);
 
     operations_free(&operations);
     free(s.operations);
-    free(s.lines);
-    free(idle);
-    free(started);
 }

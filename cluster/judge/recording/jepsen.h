@@ -8,6 +8,23 @@
 
 #include <stdio.h>
 
+#define JEPSEN_NEVER INT64_MAX
+
+/* `order` decides at equal times. If it is equal too, a call comes before an answer. */
+struct jepsen_moment {
+    int64_t us;
+    uint64_t order;
+};
+
+struct jepsen_operation {
+    const char *key, *value;
+    bool reads;
+    struct jepsen_moment call, answer; /* at JEPSEN_NEVER: the outcome is unknown */
+    uint32_t client;                   /* set when it is written */
+};
+
 void jepsen_write(FILE *f, const struct history *h);
+/* Write any operations in that form. */
+void jepsen_write_operations(FILE *f, struct jepsen_operation *all, size_t n);
 
 #endif

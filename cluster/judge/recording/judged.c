@@ -52,6 +52,16 @@ static void take_leg(void *leg_reader, int64_t id, struct history_leg *leg)
     }
 }
 
+/* The number of the read that REG-3 has refused in the last piece; 0 if there is none. */
+static int64_t illegal_read(const struct pieces *p)
+{
+    int64_t request = 0;
+    for (size_t i = 0; i < p->results_n; i++) {
+        request = max(request, p->results[i].example.request);
+    }
+    return request;
+}
+
 /* Judge all pieces, and keep of each what the figures and the report need. */
 static enum err take_pieces(struct judged *j, struct pieces *p)
 {
@@ -60,6 +70,7 @@ static enum err take_pieces(struct judged *j, struct pieces *p)
 
     while (pieces_remain(p)) {
         TRY(pieces_judge(p));
+        j->figures.client.illegal = illegal_read(p);
         run_figures_take(&j->figures, &p->piece.history);
         ledger_list_add(&j->wrong, &p->piece, p->piece.history.ledger, true);
         ledger_list_add(&j->explained, &p->piece, p->piece.history.ledger, false);
@@ -420,6 +431,31 @@ static json_t *if_known(int64_t value)
     return value >= 0 ? json_integer(value) : json_null();
 }
 
+static void add_reads(json_t *o, const struct waits_sum *r)
+{
+    json_object_set_new(o, "read_p50_us", if_known(r->p50));
+    json_object_set_new(o, "read_p99_us", if_known(r->p99));
+    json_object_set_new(o, "read_max_us", if_known(r->max));
+
+    json_t *percent = json_null();
+    json_t *stalest = json_null();
+    json_t *ages = json_array();
+    if (r->succeeded > 0) {
+        percent = json_real(100.0 * (double)r->stale / (double)r->succeeded);
+        stalest = json_integer(r->stale_max);
+    }
+    for (size_t i = 0; i < WAITS_AGES && r->succeeded > 0; i++) {
+        json_array_append_new(
+            ages, json_pack("{s:I, s:I, s:I, s:I}", "from_us", (json_int_t)waits_age_us(i),
+                            "until_us", (json_int_t)waits_age_us(i + 1), "reads",
+                            (json_int_t)r->ages[i].reads, "fresh", (json_int_t)r->ages[i].fresh));
+    }
+
+    json_object_set_new(o, "stale_reads_percent", percent);
+    json_object_set_new(o, "stale_max_us", stalest);
+    json_object_set_new(o, "reads_by_age", ages);
+}
+
 static json_t *replication_json(const struct judged *j)
 {
     const struct topology *t = j->run.history.topology;
@@ -440,10 +476,11 @@ static json_t *replication_json(const struct judged *j)
     json_object_set_new(o, "elections", json_integer((json_int_t)count[EXERCISED_ELECTIONS]));
     json_object_set_new(o, "terms", json_integer((json_int_t)count[EXERCISED_TERMS]));
 
-    const struct write_waits_sum *w = &j->figures.written;
+    const struct waits_sum *w = &j->figures.written;
     json_object_set_new(o, "write_p50_us", if_known(w->p50));
     json_object_set_new(o, "write_p99_us", if_known(w->p99));
     json_object_set_new(o, "write_max_us", if_known(w->max));
+    add_reads(o, &j->figures.read);
     return o;
 }
 

@@ -161,7 +161,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     f->resume_us = outline->part.cut_us > outline->rehearsed_us ? from_us : INT64_MAX;
     f->exercised.from_us = from_us;
     f->since_fault.from_us = from_us;
-    f->waits.from_us = from_us;
+    f->client.from_us = from_us;
     f->dropped.from_us = from_us;
 
     effects_init(&f->effects, outline->topology, from_us);
@@ -178,6 +178,14 @@ static void count_era(struct run_figures *f, const struct event *e)
     const bool had_registry = f->term > 0;
     if (eras_take(&f->term, e) && had_registry && e->at.us >= f->exercised.from_us) {
         f->eras++;
+    }
+}
+
+static void note_election(struct run_figures *f, const struct event *e)
+{
+    if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_CANDIDATE &&
+        f->client.writes.n + f->client.reads.n > 0 && f->election_us == 0) {
+        f->election_us = e->at.us;
     }
 }
 
@@ -201,7 +209,8 @@ static void take_event(struct run_figures *f, const struct event *e)
     tradeoff_take(&f->counter, e);
     dropped_calls_take(&f->dropped, &f->effects.state, e);
     count_era(f, e);
-    write_waits_take(&f->waits, e);
+    client_figures_take(&f->client, e);
+    note_election(f, e);
     replication_take(&f->replication, &f->effects.state, e);
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
@@ -238,20 +247,26 @@ void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
     }
 }
 
-static struct replication_sum sum_replication(const struct run_figures *f)
+/* Commits, writes and reads cover the same span. A handover is no fault, but a client waits for it
+ * too, so an earlier election also begins the span. */
+static void sum_replication(struct run_figures *f)
 {
     const struct effects *all = &f->effects;
-    if (all->ordered_n == 0) {
-        return replication_sum(&f->replication, f->rehearsed_us, INT64_MAX);
-    }
+    int64_t from_us = f->rehearsed_us;
+    int64_t until_us = INT64_MAX;
 
-    int64_t from_us = INT64_MAX;
-    int64_t until_us = INT64_MIN;
+    if (all->ordered_n > 0) {
+        from_us = f->election_us != 0 ? f->election_us : INT64_MAX;
+        until_us = INT64_MIN;
+    }
     for (size_t i = 0; i < all->ordered_n; i++) {
         from_us = min(from_us, all->at[i].fault.from_us);
         until_us = max(until_us, all->at[i].fault.until_us);
     }
-    return replication_sum(&f->replication, from_us, until_us);
+
+    f->replicated = replication_sum(&f->replication, from_us, until_us);
+    f->written = waits_sum(&f->client.writes, from_us, until_us, f->end_us);
+    f->read = waits_sum(&f->client.reads, from_us, until_us, f->end_us);
 }
 
 void run_figures_finish(struct run_figures *f)
@@ -262,8 +277,7 @@ void run_figures_finish(struct run_figures *f)
     }
 
     charge_absences(f);
-    f->replicated = sum_replication(f);
-    f->written = write_waits_sum(&f->waits, f->end_us);
+    sum_replication(f);
     run_details_finish(&f->details);
     f->tradeoff = f->counter.sum;
     f->dropped_in_setup += f->dropped.sip_legs;
@@ -277,7 +291,7 @@ void run_figures_free(struct run_figures *f)
     dropped_calls_deinit(&f->dropped);
     tradeoff_deinit(&f->counter);
     replication_deinit(&f->replication);
-    write_waits_deinit(&f->waits);
+    client_figures_deinit(&f->client);
     run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;

@@ -4,13 +4,13 @@
 #define CLUSTER_JUDGE_RECORDING_RUN_FIGURES_H
 
 #include "cluster/judge/check/history/history.h"
+#include "cluster/judge/figures/client_figures.h"
 #include "cluster/judge/figures/clients.h"
 #include "cluster/judge/figures/dropped_calls.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/exercised.h"
 #include "cluster/judge/figures/replication.h"
 #include "cluster/judge/figures/tradeoff.h"
-#include "cluster/judge/figures/write_waits.h"
 #include "cluster/judge/recording/run_details.h"
 
 /* What was in service from one moment until the next sample. */
@@ -40,13 +40,14 @@ struct run_figures {
     uint32_t eras;     /* how often a recovery or a restore replaced the registry */
     struct run_details details;
     struct replication replication;
+    struct client_figures client;
     /* From the first fault to the end of the last; without faults, of the whole run. */
     struct replication_sum replicated;
-    struct write_waits_sum written;
+    struct waits_sum written, read;
 
     /* The remaining fields are private. */
     struct tradeoff_counter counter;
-    struct write_waits waits;
+    int64_t election_us; /* the first that began under a schedule of the workload; 0: none */
     bool has_fault;
     struct dropped_calls dropped;
     int64_t term; /* the highest that a node has reported */

@@ -52,6 +52,7 @@ static const size_t id_at[MSG_COUNT] = {
     [MSG_OP_DEVICES] = offsetof(struct msg, op_devices.id),
     [MSG_OP_CALLS] = offsetof(struct msg, op_calls.id),
     [MSG_OP_AGENTS] = offsetof(struct msg, op_agents.id),
+    [MSG_OP_TEXTS] = offsetof(struct msg, op_texts.id),
     [MSG_OP_DONE] = offsetof(struct msg, op_done.id),
 };
 

@@ -3,7 +3,9 @@
 #include "cluster/lab/host/proc.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/config.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -85,8 +87,9 @@ void status_poll_run(struct operator_client *o, const struct cluster *c, uint32_
 struct pages {
     void *rows;
     uint32_t n;
-    uint32_t cursor; /* of the next page */
-    bool last;       /* the last page has been received */
+    uint32_t cursor;                /* of the next page */
+    char after_key[CONFIG_KEY_LEN]; /* the same for forwards and settings */
+    bool last;                      /* the last page has been received */
     uint64_t index;
     enum reason reason;
 };
@@ -102,6 +105,18 @@ static enum err take_page(struct pages *p, const struct msg *m)
         p->last = d->last || d->rows_n == 0;
         p->index = d->index;
         p->reason = (enum reason)d->reason;
+        return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
+    }
+
+    if (m->kind == MSG_OP_TEXTS) {
+        const struct msg_op_texts *t = &m->op_texts;
+        p->rows = memory_append(p->rows, &p->n, t->rows, t->rows_n, sizeof t->rows[0]);
+        if (t->rows_n > 0) {
+            snprintf(p->after_key, sizeof p->after_key, "%s", t->rows[t->rows_n - 1].key);
+        }
+        p->last = t->last || t->rows_n == 0;
+        p->index = t->index;
+        p->reason = (enum reason)t->reason;
         return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
     }
 
@@ -125,19 +140,26 @@ static enum err take_page(struct pages *p, const struct msg *m)
     return ERR_INVALID;
 }
 
-static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
-                     bool linearizable, struct pages *p)
+static uint32_t read_wait_ms(const struct operator_client *o, bool linearizable)
 {
     /* A node without a majority refuses a linearizable read only after retrying for this long. */
     uint32_t patience_ms = (uint32_t)(operator_topology(o)->timers.node_down_after.us / 1000) *
                            TOPOLOGY_GIVE_UP_FACTOR;
-    uint32_t wait_ms = PAGE_WAIT_MS + (linearizable ? patience_ms : 0);
+    return PAGE_WAIT_MS + (linearizable ? patience_ms : 0);
+}
+
+static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
+                     bool linearizable, struct pages *p)
+{
+    const uint32_t wait_ms = read_wait_ms(o, linearizable);
 
     enum err err = ERR_OK;
     for (uint32_t page = 0; page < PAGES_MAX && !p->last && err == ERR_OK; page++) {
-        const struct msg question = {
+        struct msg question = {
             .kind = MSG_OP_LIST,
             .op_list = {.what = (uint32_t)what, .after = p->cursor, .linearizable = linearizable}};
+        snprintf(question.op_list.after_key, sizeof question.op_list.after_key, "%s", p->after_key);
+
         const struct operator_ask *ask = operator_ask_one(o, who, &question, wait_ms);
         err = ask->err != ERR_OK ? ask->err : take_page(p, &ask->answer);
     }
@@ -160,6 +182,49 @@ enum err status_poll_devices(struct operator_client *o, struct proc_id node, boo
     *ret_index = p.index;
     *ret_rows = p.rows;
     *ret_n = p.n;
+    return err;
+}
+
+static enum err read_text(struct operator_client *o, const struct status_poll_read *read,
+                          struct pages *p)
+{
+    struct msg question = {.kind = MSG_OP_COMMAND,
+                           .op_command = {.verb = OP_VERB_READ, .local = !read->linearizable}};
+    struct msg_op_command *c = &question.op_command;
+    if (read->table == OP_LIST_FORWARDS) {
+        snprintf(c->number, sizeof c->number, "%s", read->key);
+    } else {
+        snprintf(c->text, sizeof c->text, "%s", read->key);
+    }
+
+    const struct operator_ask *ask =
+        operator_ask_one(o, read->node, &question, read_wait_ms(o, read->linearizable));
+    const struct msg_op_done *done = &ask->answer.op_done;
+    TRY(ask->err);
+
+    p->index = done->value;
+    p->reason = (enum reason)done->reason;
+    if (p->reason != REASON_NONE) {
+        return ERR_REFUSED;
+    }
+
+    struct msg_op_text row;
+    snprintf(row.key, sizeof row.key, "%s", read->key);
+    snprintf(row.value, sizeof row.value, "%.*s", (int)sizeof row.value - 1, done->text);
+    p->rows = memory_append(NULL, &p->n, &row, row.value[0] != '\0' ? 1 : 0, sizeof row);
+    return ERR_OK;
+}
+
+enum err status_poll_texts(struct operator_client *o, struct status_poll_read *read)
+{
+    struct pages p = {0};
+    const enum err err = read->key != NULL
+                             ? read_text(o, read, &p)
+                             : list(o, read->node, read->table, read->linearizable, &p);
+    read->reason = p.reason;
+    read->index = p.index;
+    read->rows = p.rows;
+    read->n = p.n;
     return err;
 }
 

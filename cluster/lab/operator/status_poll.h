@@ -18,6 +18,23 @@ MUST_CHECK enum err status_poll_devices(struct operator_client *o, struct proc_i
                                         bool linearizable, struct msg_op_device **ret_rows,
                                         uint32_t *ret_n, uint64_t *ret_index,
                                         enum reason *ret_reason);
+
+/* A read of forwards or settings at one node. */
+struct status_poll_read {
+    struct proc_id node;
+    enum op_list table; /* OP_LIST_FORWARDS or OP_LIST_SETTINGS */
+    const char *key;    /* NULL: all keys */
+    bool linearizable;
+
+    /* The answer. A key without a value has no row. The caller frees `rows`. */
+    struct msg_op_text *rows;
+    uint32_t n;
+    uint64_t index;
+    enum reason reason; /* with ERR_REFUSED */
+};
+
+MUST_CHECK enum err status_poll_texts(struct operator_client *o, struct status_poll_read *read);
+
 MUST_CHECK enum err status_poll_calls(struct operator_client *o, struct proc_id who,
                                       struct msg_op_call **ret_rows, uint32_t *ret_n);
 /* The agents of a PG side, or of a fleet as their desktops see them. */

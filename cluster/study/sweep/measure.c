@@ -13,7 +13,7 @@
 /* A new one goes last, because this is the order of the columns in trials.csv. */
 static const struct measure measures[] = {
     {TIMING("detect_ms", "Time until the fault is noticed")},
-    {TIMING("elect_ms", "Time until a new leader")},
+    {TIMING("elect_ms", "Time until a leader is elected")},
     {TIMING("first_rehome_ms", "Time until the first phone has re-homed")},
     {TIMING("rehome_p50_ms", "Time until half the phones have re-homed")},
     {TIMING("rehome_p99_ms", "Time until 99 % of phones have re-homed")},
@@ -37,6 +37,11 @@ static const struct measure measures[] = {
     {LATENCY("write_p50", "A writer's wait (a trial's median)")},
     {LATENCY("write_p99", "A writer's wait (a trial's p99)")},
     {LATENCY("write_max", "A writer's wait (a trial's worst)")},
+    {LATENCY("read_p50", "A reader's wait (a trial's median)")},
+    {LATENCY("read_p99", "A reader's wait (a trial's p99)")},
+    {LATENCY("read_max", "A reader's wait (a trial's worst)")},
+    {"stale_reads_percent", "Stale reads", "%", "replication", "stale_reads_percent", MEASURE_ONE},
+    {LATENCY("stale_max", "Staleness of a read (a trial's worst)")},
 };
 _Static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
 
@@ -63,7 +68,18 @@ void measure_read(const json_t *verdict, int64_t ret[MEASURES])
     for (uint32_t i = 0; i < MEASURES; i++) {
         const struct measure *m = &measures[i];
         const json_t *value = json_object_get(json_object_get(verdict, m->section), m->field);
-        ret[i] = json_is_integer(value) ? json_integer_value(value) * m->scale : MEASURE_NONE;
+        ret[i] = json_is_number(value) ? llround(json_number_value(value) * (double)m->scale)
+                                       : MEASURE_NONE;
+    }
+}
+
+void measure_read_ages(const json_t *verdict, struct waits_age ret[WAITS_AGES])
+{
+    const json_t *ages = json_object_get(json_object_get(verdict, "replication"), "reads_by_age");
+    for (size_t i = 0; i < WAITS_AGES; i++) {
+        const json_t *age = json_array_get(ages, i);
+        ret[i].reads = (uint32_t)json_integer_value(json_object_get(age, "reads"));
+        ret[i].fresh = (uint32_t)json_integer_value(json_object_get(age, "fresh"));
     }
 }
 

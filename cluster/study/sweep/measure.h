@@ -4,13 +4,14 @@
 #ifndef CLUSTER_STUDY_SWEEP_MEASURE_H
 #define CLUSTER_STUDY_SWEEP_MEASURE_H
 
+#include "cluster/judge/figures/waits.h"
 #include "node/base/nearest.h"
 
 #include <jansson.h>
 #include <stdbool.h>
 #include <stdint.h>
 
-#define MEASURES         25
+#define MEASURES         30
 #define MEASURE_NONE     (-1)
 #define MEASURE_ONE      1000
 #define MEASURE_TEXT_LEN 32
@@ -45,6 +46,8 @@ const struct measure *measure_at(uint32_t figure);
 /* MEASURES if no figure has the word of `near` as its key. All keys are offered to `near`. */
 uint32_t measure_find(struct nearest *near);
 void measure_read(const json_t *verdict, int64_t ret[MEASURES]);
+/* How fresh the reads were, by the time since a write. */
+void measure_read_ages(const json_t *verdict, struct waits_age ret[WAITS_AGES]);
 
 struct measure_sum measure_sum(const int64_t *sorted, uint32_t n);
 /* For tables and charts: MEASURE_NONE for a percentile that the trials are too few for. */

@@ -31,6 +31,7 @@ struct sweep_trial {
     char why[SWEEP_WHY_LEN];      /* unless it passed */
     char run[SWEEP_RUN_LEN];      /* on real processes: the id of the recorded run */
     int64_t figures[MEASURES];
+    struct waits_age ages[WAITS_AGES];
 };
 
 struct sweep_row {

@@ -314,26 +314,33 @@ static void add_published_shares(const struct drawing *d)
     }
 }
 
-void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret)
+/* Begin a chart with a curve for each value of the first setting, and shares on its y axis. */
+static void frame_curves(const struct drawing *d, uint32_t nth)
 {
     static const char *const shares[] = {"0 %", "25 %", "50 %", "75 %", "100 %"};
-    const struct sweep_part *part = c->part;
-    const struct drawing d = begin(c, ret);
+    const struct sweep_part *part = d->part;
+    struct graph *g = d->graph;
 
     if (part->axes_n > 0 && part->written.labels.at_count == 0) {
-        text_add(ret->title, GRAPH_TEXT_LEN, ", by %s", setting_short(part->axes[0].name));
+        text_add(g->title, GRAPH_TEXT_LEN, ", by %s", setting_short(part->axes[0].name));
     }
     if (part->axes_n > 1) {
-        text_add(ret->subtitle, GRAPH_TEXT_LEN, "With %s %s. ", setting_short(part->axes[1].name),
+        text_add(g->subtitle, GRAPH_TEXT_LEN, "With %s %s. ", setting_short(part->axes[1].name),
                  part->shown[1].values[nth]);
     }
-    add_counts(&d, nth * d.across, d.across);
+    add_counts(d, nth * d->across, d->across);
 
+    for (uint32_t i = 0; i < sizeof shares / sizeof shares[0]; i++) {
+        graph_tick(&g->y, 25.0 * i, shares[i]);
+    }
+}
+
+void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret)
+{
+    const struct drawing d = begin(c, ret);
+    frame_curves(&d, nth);
     text_add(ret->x.title, GRAPH_TEXT_LEN, "%s", d.unit);
     text_add(ret->y.title, GRAPH_TEXT_LEN, "trials at or below");
-    for (uint32_t i = 0; i < sizeof shares / sizeof shares[0]; i++) {
-        graph_tick(&ret->y, 25.0 * i, shares[i]);
-    }
 
     for (uint32_t i = 0; i < d.across; i++) {
         add_curve(&d, nth * d.across + i, SWEEP_SIM);
@@ -344,4 +351,69 @@ void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct
                      "a trial on real processes");
     }
     add_published_shares(&d);
+}
+
+/* -- How soon a write is seen. -- */
+
+/* How many ages it takes to show all stale reads of the curves from row `first` on. */
+static size_t count_stale_ages(const struct drawing *d, uint32_t first)
+{
+    size_t n = 0;
+    for (uint32_t i = 0; i < d->across * SWEEP_SIDES; i++) {
+        const struct sweep_sample at =
+            sweep_sum_sample(d->sweep, d->part, first + i / SWEEP_SIDES, i % SWEEP_SIDES);
+        for (size_t age = n; age < WAITS_AGES; age++) {
+            const double percent = sweep_sum_fresh_percent(&at, age);
+            if (percent >= 0 && percent < 100) {
+                n = age + 1;
+            }
+        }
+    }
+    return n;
+}
+
+static void add_freshness(const struct drawing *d, uint32_t row, enum sweep_side side, size_t ages)
+{
+    const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
+    struct graph_style style = {.colour = d->first_colour + at.row->at[0], .mark = GRAPH_RING};
+    const char *label = "";
+    if (side == SWEEP_SIM) {
+        style.line = GRAPH_SOLID;
+        style.mark = GRAPH_DOT;
+        label = d->part->axes_n > 0 ? sweep_sum_value(d->part, 0, at.row->at[0]) : "simulated";
+    }
+    graph_series(d->graph, style, label);
+
+    for (size_t age = 0; age < ages; age++) {
+        const double middle_ms = (double)(waits_age_us(age) + waits_age_us(age + 1)) / 2000;
+        const double percent = sweep_sum_fresh_percent(&at, age);
+        if (percent >= 0) {
+            graph_point(d->graph, middle_ms, percent);
+        }
+    }
+}
+
+bool sweep_charts_freshness(const struct sweep_chart *c, uint32_t nth, struct graph *ret)
+{
+    const struct drawing d = begin(c, ret);
+    const size_t stale = count_stale_ages(&d, nth * d.across);
+    if (stale == 0) {
+        return false;
+    }
+
+    snprintf(ret->title, sizeof ret->title, "Chance that a read sees a write");
+    frame_curves(&d, nth);
+    text_add(ret->x.title, GRAPH_TEXT_LEN, "ms since the write was acknowledged");
+    text_add(ret->y.title, GRAPH_TEXT_LEN, "reads that see it");
+    ret->x.linear = true;
+
+    for (uint32_t i = 0; i < d.across * SWEEP_SIDES; i++) {
+        add_freshness(&d, nth * d.across + i / SWEEP_SIDES, i % SWEEP_SIDES,
+                      min(stale + 1, (size_t)WAITS_AGES));
+    }
+    if (d.has_real) {
+        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
+                     "on real processes");
+    }
+    return true;
 }

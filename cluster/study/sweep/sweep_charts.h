@@ -15,5 +15,9 @@ struct sweep_chart {
 void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret);
 /* A cumulative distribution for each value of the first setting, at the nth value of the second. */
 void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret);
+/* The chance that a read sees a write, over the time since its acknowledgement: the t-visibility of
+ * "Probabilistically Bounded Staleness" (Bailis and others, 2012). `nth` is as for the
+ * distribution. Returns false, and no graph, if it would show no stale read. */
+bool sweep_charts_freshness(const struct sweep_chart *c, uint32_t nth, struct graph *ret);
 
 #endif

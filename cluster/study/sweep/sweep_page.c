@@ -56,11 +56,25 @@ static void put_distributions(FILE *out, const struct sweep_chart *c)
     }
 }
 
+static void put_freshness(FILE *out, const struct sweep_chart *c)
+{
+    const uint32_t n = max(c->part->axes[1].n, 1u);
+    struct graph g;
+    for (uint32_t i = 0; i < n; i++) {
+        if (sweep_charts_freshness(c, i, &g)) {
+            put_chart(out, c, &g, n + i + 1);
+        }
+    }
+}
+
 static void put_charts(FILE *out, const struct sweep *s, const struct sweep_part *part)
 {
     fputs("<div class=charts>", out);
     for (uint32_t i = 0; i < s->figures_n; i++) {
         const struct sweep_chart c = {s, part, s->figures[i]};
+        if (strcmp(measure_at(c.figure)->key, "stale_reads_percent") == 0) {
+            put_freshness(out, &c);
+        }
         if (part->axes_n < 2) {
             put_distributions(out, &c);
         }
@@ -317,6 +331,11 @@ static void put_method(FILE *out, const struct sweep *s)
         char rate[MEASURE_TEXT_LEN];
         snprintf(rate, sizeof rate, "%u", scenario_writes(first));
         PUT(out, "writes", rate);
+    }
+    if (first->reads > 0) {
+        char rate[MEASURE_TEXT_LEN];
+        snprintf(rate, sizeof rate, "%u", first->reads);
+        PUT(out, "reads", rate);
     }
     if (s->experiment->formula != EXPERIMENT_NO_FORMULA) {
         PUT(out, s->experiment->formula == EXPERIMENT_ELECTION ? "election" : "round-trip", NULL);

@@ -5,6 +5,8 @@
 #include "node/base/percentile.h"
 #include "node/base/plural.h"
 
+#define FRESH_READS_MIN 20
+
 /* -- One sample. -- */
 
 const struct sweep_trial *sweep_sum_trial(const struct sweep_sample *sample, uint32_t nth)
@@ -98,6 +100,20 @@ struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t 
     const struct measure_sum sum = measure_sum(values, n);
     free(values);
     return sum;
+}
+
+double sweep_sum_fresh_percent(const struct sweep_sample *sample, size_t age)
+{
+    uint64_t reads = 0;
+    uint64_t fresh = 0;
+    for (uint32_t i = 0; i < sample->sweep->seeds[sample->side]; i++) {
+        const struct sweep_trial *t = sweep_sum_trial(sample, i);
+        if (t != NULL && !t->unplayed) {
+            reads += t->ages[age].reads;
+            fresh += t->ages[age].fresh;
+        }
+    }
+    return reads >= FRESH_READS_MIN ? 100.0 * (double)fresh / (double)reads : -1;
 }
 
 uint32_t sweep_sum_never(const struct sweep_sample *sample, const struct measure_sum *sum)
@@ -206,7 +222,8 @@ static bool occurs(const struct sweep *s, uint32_t figure)
 void sweep_sum_choose_figures(struct sweep *s)
 {
     static const char *const usual[] = {"elect_ms",      "last_rehome_ms", "pg_active_ms",
-                                        "commit_p50_ms", "write_p50_ms",   "write_max_ms"};
+                                        "commit_p50_ms", "write_p50_ms",   "write_max_ms",
+                                        "read_p50_ms",   "read_max_ms",    "stale_reads_percent"};
     if (s->figures_n > 0) {
         return;
     }

@@ -34,6 +34,9 @@ uint64_t sweep_sum_seed(const struct sweep_sample *sample, const struct sweep_tr
 /* The sorted values of the played trials that have the figure. The caller frees them. */
 int64_t *sweep_sum_values(const struct sweep_sample *sample, uint32_t figure, uint32_t *ret_n);
 struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t figure);
+/* Of the reads of all its trials at the nth of waits_sum.ages, the share that were not stale; -1 if
+ * they are too few. */
+double sweep_sum_fresh_percent(const struct sweep_sample *sample, size_t age);
 /* How many trials were played, and lack the figure. */
 uint32_t sweep_sum_never(const struct sweep_sample *sample, const struct measure_sum *sum);
 /* The played trial with the highest value of the first shown figure; NULL if none has it. */

@@ -107,6 +107,7 @@ static void finish(const struct player *p, struct sweep_trial *t, enum verdict v
     t->unplayed = figures == NULL || json_is_true(json_object_get(figures, "unplayed"));
     snprintf(t->put_off, sizeof t->put_off, "%s", json_text_at(figures, "put_off"));
     measure_read(figures, t->figures);
+    measure_read_ages(figures, t->ages);
     t->done = true;
 
     p->queue->done++;

@@ -21,6 +21,7 @@ static const struct access_command commands[] = {
     {"raft add WORD --no-wait", ACCESS_BREAK, true},
     {"raft remove WORD --no-wait", ACCESS_BREAK, true},
     {"forward WORD off --node WORD --no-wait", ACCESS_BREAK, true},
+    {"forward WORD --node WORD --read WORD", ACCESS_BREAK, true}, /* it may add to the log */
     {"phone WORD register", ACCESS_BREAK, true},
     {"heal --no-wait", ACCESS_BREAK, true},
     {"scenario run SCENARIO --here", ACCESS_BREAK, true},

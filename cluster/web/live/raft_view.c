@@ -90,9 +90,25 @@ static bool take_registration(struct raft_view_registration *r, const struct sit
     return e->kind != EVENT_REGISTER_REFUSED;
 }
 
+static void take_forward(struct raft_view *v, const struct event *e)
+{
+    struct request asked;
+    if (request_ask(e, &asked) && asked.by_hand) {
+        if (v->requests_n == RAFT_VIEW_REQUESTS) {
+            memmove(v->requests, v->requests + 1, --v->requests_n * sizeof asked);
+        }
+        v->requests[v->requests_n++] = asked;
+    }
+
+    for (uint32_t i = 0; i < v->requests_n && request_is_answer(e); i++) {
+        (void)request_answer(&v->requests[i], e);
+    }
+}
+
 bool raft_view_take(struct raft_view *v, const struct site_state *site, const struct event *e)
 {
     raft_logs_take(&v->logs, site, e);
+    take_forward(v, e);
     if (e->proc.v <= NODES_MAX) {
         take_node(&v->nodes[e->proc.v], e);
     }
@@ -209,6 +225,27 @@ static json_t *registration_json(const struct raft_view *v, const struct site_st
                      holders_json(v, site), "provisional", (int)r->provisional);
 }
 
+static json_t *requests_json(const struct raft_view *v, const struct topology *t)
+{
+    static const char *const kinds[] = {
+        [REQUEST_WRITE] = "write", [REQUEST_READ] = "linearizable", [REQUEST_LOCAL_READ] = "local"};
+    static const char *const outcomes[] = {[REQUEST_SUCCEEDED] = "succeeded",
+                                           [REQUEST_REFUSED] = "refused",
+                                           [REQUEST_UNKNOWN] = "unknown"};
+
+    json_t *all = json_array();
+    for (const struct request *r = v->requests; r < v->requests + v->requests_n; r++) {
+        const int64_t answered_us = r->answered_us != REQUEST_NEVER ? r->answered_us : 0;
+        json_array_append_new(
+            all,
+            json_pack("{s:s, s:s, s:o, s:o, s:I, s:o, s:s}", "kind", kinds[r->kind], "node",
+                      topology_name(t, r->node), "number", json_text_of(r->key), "value",
+                      json_text_of(r->value), "asked_us", (json_int_t)r->asked_us, "answered_us",
+                      number_or_null(answered_us), "outcome", outcomes[request_outcome(r)]));
+    }
+    return all;
+}
+
 json_t *raft_view_json(const struct raft_view *v, const struct site_state *site)
 {
     const struct topology *t = site->topology;
@@ -224,8 +261,9 @@ json_t *raft_view_json(const struct raft_view *v, const struct site_state *site)
     }
 
     const struct raft_logs_difference difference = raft_logs_compare(&v->logs, site);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:I, s:o}", "nodes", nodes, "entries",
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:o}", "nodes", nodes, "entries",
                      contents_json(&v->logs), "differs_at", number_or_null(difference.any),
                      "conflict_at", number_or_null(difference.conflict), "registration",
-                     registration_json(v, site), "step_us", (json_int_t)v->step_us, "step", step);
+                     registration_json(v, site), "requests", requests_json(v, t), "step_us",
+                     (json_int_t)v->step_us, "step", step);
 }

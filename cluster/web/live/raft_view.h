@@ -4,12 +4,14 @@
 #ifndef CLUSTER_WEB_LIVE_RAFT_VIEW_H
 #define CLUSTER_WEB_LIVE_RAFT_VIEW_H
 
+#include "cluster/judge/figures/request.h"
 #include "cluster/web/live/raft_logs.h"
 
 #include <jansson.h>
 
 #define RAFT_VIEW_STEP_MAX 6 /* sentences of one moment; later ones are left out */
 #define RAFT_VIEW_STEP_LEN 240
+#define RAFT_VIEW_REQUESTS 4
 
 struct raft_view_node {
     struct proc_id voted_for;
@@ -33,6 +35,8 @@ struct raft_view {
     struct raft_logs logs;
     struct raft_view_node nodes[NODES_MAX + 1]; /* by proc.v */
     struct raft_view_registration registration;
+    struct request requests[RAFT_VIEW_REQUESTS]; /* the last writes and reads by hand */
+    uint32_t requests_n;
     int64_t step_us;
     char step[RAFT_VIEW_STEP_MAX][RAFT_VIEW_STEP_LEN];
     uint32_t step_n;

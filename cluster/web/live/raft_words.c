@@ -49,6 +49,22 @@ static bool describe_progress(const struct event *e, const char *peer, char ret[
     return WRITE("pipelines entries to %s: the logs agree", peer);
 }
 
+static bool describe_answer(const struct event *e, char ret[RAFT_WORDS_LEN])
+{
+    const int length = (int)strcspn(e->text, "=");
+    const char *to =
+        e->text[length] != '\0' && e->text[length + 1] != '\0' ? e->text + length + 1 : "off";
+    const char *what = "write";
+    if (e->kind == EVENT_FORWARD_READ_ANSWERED) {
+        what = event_forward_read_answered_local(e) ? "local read" : "linearizable read";
+    }
+
+    if (e->reason != REASON_NONE) {
+        return WRITE("fails a %s of %.*s: %s", what, length, e->text, reason_text(e->reason));
+    }
+    return WRITE("answers a %s of %.*s: %s", what, length, e->text, to);
+}
+
 static bool describe(const struct raft_words *w, const struct topology *t, const struct event *e,
                      char ret[RAFT_WORDS_LEN])
 {
@@ -95,6 +111,9 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
                      (long long)event_raft_era_index(e), (long long)event_raft_era_term(e));
     case EVENT_RAFT_TIMEOUT:
         return WRITE("times out, by order");
+    case EVENT_FORWARD_ANSWERED:
+    case EVENT_FORWARD_READ_ANSWERED:
+        return describe_answer(e, ret);
     case EVENT_LEASE_LOST:
         return WRITE("loses its lease, and %s",
                      topology_has_islands(t) ? "goes on without a quorum" : "accepts nothing new");

@@ -24,6 +24,7 @@ ${glossary_rows}    {NULL, NULL}};
 ")
 
 rehome_embed(style_source page_style_css page_style.css)
+rehome_embed(lanes_source lanes_css lanes.css)
 rehome_embed(fragments_source page_fragments_html page_fragments.html)
 
 rehome_library(page
@@ -31,6 +32,7 @@ rehome_library(page
         comparison.c
         bands.c
         chart.c
+        lanes.c
         legend.c
         page.c
         page_style.c
@@ -42,10 +44,12 @@ rehome_library(page
         report_clients.c
         report_programs.c
         report_replication.c
+        report_requests.c
         report_tiles.c
         wiring.c
         ${fragments_source}
         ${glossary_source}
+        ${lanes_source}
         ${style_source}
     USES base proto check figures recording
     PACKAGES jansson)

@@ -11,6 +11,7 @@
 #include "cluster/web/page/report_faults.h"
 #include "cluster/web/page/report_programs.h"
 #include "cluster/web/page/report_replication.h"
+#include "cluster/web/page/report_requests.h"
 #include "cluster/web/page/report_sip.h"
 #include "node/base/plural.h"
 
@@ -483,6 +484,7 @@ enum err report_write(const struct judged *j, const char *path)
     }
     tradeoff(f, j);
     report_replication_write(f, j, "Replication");
+    report_requests_write(f, j);
     report_clients_write(f, j);
     report_programs_write(f, j);
     exercised(f, j);

@@ -26,6 +26,7 @@ struct check_example {
     struct device_id device;
     struct call_id call;
     int64_t evidence_us; /* where to look, if the violation has no single moment */
+    int64_t request;     /* the number of a read of the workload that was wrong; 0: none */
 };
 
 struct check_result {

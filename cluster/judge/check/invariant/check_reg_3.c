@@ -234,6 +234,9 @@ void check_reg_3(const struct history *h, struct check_result *ret)
     cases_excuse(&ret->cases, l.cut_off,
                  "a request of the device was unanswered where the run was cut");
     report(h, &l, &f, ret);
+    if (f.writes.wrong != NULL && f.writes.wrong->kind == EVENT_READ_ANSWERED) {
+        ret->example.request = event_request(f.writes.wrong);
+    }
 
     linear_free(&search);
     free(ops);

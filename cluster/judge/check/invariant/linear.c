@@ -48,6 +48,7 @@ struct linear {
     struct rows storage[3];
     bool used[LINEAR_PENDING_MAX];
     size_t open[LINEAR_PENDING_MAX]; /* the pending operations, as indices into `ops` */
+    uint64_t unread;                 /* the slots of the pending writes that are never read */
     uint32_t deletions;              /* those that were called, and get no answer */
     struct moment *moments;
     size_t moments_max;
@@ -220,18 +221,22 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
         return true;
     }
 
-    for (uint64_t left = candidates(l, &from); left != 0; left &= left - 1) {
+    const uint64_t postponed = l->unread & ~BIT(target);
+    for (uint64_t left = candidates(l, &from) & ~postponed; left != 0; left &= left - 1) {
         const uint32_t i = (uint32_t)__builtin_ctzll(left);
         if (!step(l, &from, &l->ops[l->open[i]], &to)) {
             continue;
         }
 
-        /* Once the target has taken effect the row is final; any other row is expanded further. */
-        struct rows *set = l->next;
-        if (i != target) {
-            to.done |= BIT(i);
-            set = l->looked_at;
+        to.done |= BIT(i);
+        const enum linear_kind kind = l->ops[l->open[i]].kind;
+        if (kind == LINEAR_WRITE || kind == LINEAR_ERA || to.deletions > from.deletions) {
+            to.done |= l->unread;
         }
+
+        /* Once the target has taken effect the row is final; any other row is expanded further. */
+        struct rows *set = (to.done & BIT(target)) != 0 ? l->next : l->looked_at;
+        to.done &= ~BIT(target);
         if (!rows_add(set, &to)) {
             return false;
         }
@@ -274,6 +279,7 @@ static enum linear_verdict on_answer(struct linear *l, uint32_t target)
     }
 
     l->used[target] = false;
+    l->unread &= ~BIT(target);
     swap_sets(l);
     return l->now->n > 0 ? LINEAR_YES : LINEAR_NO;
 }
@@ -330,6 +336,9 @@ static bool on_call(struct linear *l, size_t op)
         if (!l->used[i]) {
             l->used[i] = true;
             l->open[i] = op;
+            if (called->unread) {
+                l->unread |= BIT(i);
+            }
             return true;
         }
     }
@@ -392,6 +401,7 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
     l->ops = ops;
     l->route_point = route_point;
     l->deletions = 0;
+    l->unread = 0;
     memset(l->used, 0, sizeof l->used);
     rows_clear(l->now);
     bool added = rows_add(l->now, &unknown);

@@ -99,11 +99,9 @@ static bool succeeded(struct request r, enum event_kind answer)
     return r.answered != NULL && r.answered->kind == answer && r.answered->reason == REASON_NONE;
 }
 
-/* After any other failure the write may still take effect. */
 static bool was_refused(struct request r)
 {
-    const enum reason reason = r.answered != NULL ? r.answered->reason : REASON_NONE;
-    return reason == REASON_NO_QUORUM || reason == REASON_FULL || reason == REASON_NOT_MEMBER;
+    return r.answered != NULL && event_reason_refuses_write(r.answered->reason);
 }
 
 /* Whether a deletion of the key may be missing from the recording, and take effect at any time. */
@@ -170,22 +168,42 @@ static bool may_be_unrecorded(const struct key_history *k, uint64_t content)
     return k->h->gaps > 0 || (k->h->part.cut_us != 0 && older);
 }
 
-/* Contents are distinct, so a write without an answer has taken effect when a read returns it. If
- * none does, it can be left out. The search thus has few open operations. */
-static void settle_content(struct key_history *k, struct linear_op first,
-                           const struct linear_op *read)
+/* Contents are distinct, so a write has taken effect when a read returns it. It need not do so
+ * before such a read begins, unless it is answered earlier. A write without an answer and without a
+ * read can be left out. The search thus has few open operations. */
+static void settle_write(struct key_history *k, struct linear_op write,
+                         const struct linear_op *reads, size_t reads_n)
 {
-    if (first.kind == LINEAR_READ && may_be_unrecorded(k, first.counter)) {
-        k->ops[k->ops_n++] = (struct linear_op){.kind = LINEAR_WRITE,
-                                                .call = BEFORE_ALL,
-                                                .answer = first.answer,
-                                                .counter = first.counter};
+    write.unread = reads_n == 0;
+    if (reads_n > 0) {
+        int64_t needed = min(write.answer, reads[0].answer);
+        write.answer = max(write.call, needed);
+        for (size_t i = 0; i < reads_n; i++) {
+            needed = min(needed, reads[i].call);
+        }
+        write.call = max(write.call, needed);
     }
-    if (first.answer == LINEAR_NEVER && read != NULL) {
-        first.answer = max(first.call, read->answer);
+
+    if (write.answer != LINEAR_NEVER) {
+        k->ops[k->ops_n++] = write;
     }
-    if (first.answer != LINEAR_NEVER) {
-        k->ops[k->ops_n++] = first;
+}
+
+/* `ops` are all operations with one content. */
+static void settle_content(struct key_history *k, const struct linear_op *ops, size_t n)
+{
+    const uint64_t content = ops[0].counter;
+    size_t first_read = 0;
+    if (content != 0 && ops[0].kind == LINEAR_WRITE) {
+        settle_write(k, ops[0], &ops[1], n - 1);
+        first_read = 1;
+    } else if (content != 0 && may_be_unrecorded(k, content)) {
+        k->ops[k->ops_n++] = (struct linear_op){
+            .kind = LINEAR_WRITE, .call = BEFORE_ALL, .answer = ops[0].answer, .counter = content};
+    }
+
+    for (size_t i = first_read; i < n; i++) {
+        k->ops[k->ops_n++] = ops[i];
     }
 }
 
@@ -197,13 +215,12 @@ static void settle_contents(struct key_history *k)
     k->ops = memory_new(2 * n + 1, sizeof k->ops[0]);
     k->ops_n = 0;
 
-    for (size_t i = 0; i < n; i++) {
-        const bool more = i + 1 < n && all[i + 1].counter == all[i].counter;
-        if (all[i].counter == 0 || (i > 0 && all[i - 1].counter == all[i].counter)) {
-            k->ops[k->ops_n++] = all[i];
-        } else {
-            settle_content(k, all[i], more ? &all[i + 1] : NULL);
+    size_t end = 0;
+    for (size_t first = 0; first < n; first = end) {
+        while (end < n && all[end].counter == all[first].counter) {
+            end++;
         }
+        settle_content(k, &all[first], end - first);
     }
     free(all);
 }

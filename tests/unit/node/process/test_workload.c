@@ -18,7 +18,8 @@ static struct {
 } sent[SENT_MAX];
 static uint32_t sent_n, answered_n;
 static int64_t due_us[SENT_MAX];
-static uint32_t due_n;
+static uint32_t due_n, done_n;
+static enum reason refusal; /* of every answer */
 
 static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
 {
@@ -35,25 +36,34 @@ static void seen_trace(void *context, const struct event *event)
     if (event->kind == EVENT_WRITE_DUE) {
         assert_true(due_n < SENT_MAX);
         due_us[due_n++] = now.us - event->value2;
-    } else {
+    } else if (event->kind == EVENT_OPERATION_DONE) {
+        done_n++;
+    } else if (event->kind != EVENT_READ_DUE) {
         assert_true(workload_key_is(event->text));
     }
 }
 
-static void begin_as(bool even)
+static void begin_with(struct workload_plan plan)
 {
     static const struct world world = {.send = seen_send, .trace = seen_trace};
     cluster.procs_n = NODES;
     cluster.procs[0].publisher = true;
     cluster.timers.live_bound = duration_ms(10000);
-    sent_n = answered_n = due_n = 0;
+    cluster.timers.lease_renew = duration_ms(50);
+    sent_n = answered_n = due_n = done_n = 0;
+    refusal = REASON_NONE;
 
     workload_init(&workload, &cluster, &world);
     for (uint16_t v = 1; v <= NODES; v++) {
         cluster.procs[v - 1].kind = PROC_NODE;
         workload_link(&workload, (struct proc_id){v}, true);
     }
-    workload_begin(&workload, now, (struct workload_plan){.rate = 10, .seed = 1, .even = even});
+    workload_begin(&workload, now, plan);
+}
+
+static void begin_as(bool even)
+{
+    begin_with((struct workload_plan){.rate = 10, .seed = 1, .even = even});
 }
 
 static void begin(void)
@@ -72,7 +82,7 @@ static void pass_ms(int ms, uint16_t silent)
         now.us += 1000;
         workload_tick(&workload, now);
         for (; answered_n < sent_n; answered_n++) {
-            const struct msg_op_done done = {.id = sent[answered_n].command.id};
+            const struct msg_op_done done = {.id = sent[answered_n].command.id, .reason = refusal};
             if (sent[answered_n].to.v != silent) {
                 workload_answer(&workload, now, sent[answered_n].to, &done);
             }
@@ -222,4 +232,59 @@ TEST(test_workload__an_even_schedule_does_without_the_publisher)
     pass_ms(10000, 0);
 
     assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 100);
+}
+
+TEST(test_workload__after_its_timeout_a_write_goes_to_another_node)
+{
+    begin_as(true);
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    pass_ms(20000, 2);
+
+    const uint32_t stuck = count(OP_VERB_FORWARD, 2, "");
+    assert_in_range(stuck, 50, 85);
+    assert_in_range(due_n - done_n, 0, 5);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), done_n + stuck);
+}
+
+TEST(test_workload__a_silent_node_is_still_chosen_and_a_closed_one_is_not)
+{
+    begin_with((struct workload_plan){.rate = 50, .even = true, .timeout = duration_ms(5000)});
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    workload_silence(&workload, (struct proc_id){2});
+    pass_ms(500, 2);
+    assert_int_equal(count(OP_VERB_FORWARD, 2, ""), 0);
+    assert_true(done_n < due_n);
+
+    workload_link(&workload, (struct proc_id){2}, false);
+    pass_ms(1, 2);
+    assert_int_equal(done_n, due_n);
+}
+
+TEST(test_workload__refused_writes_are_tried_once_a_timeout_at_each_node_also_after_the_end)
+{
+    begin_as(true);
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    refusal = REASON_NO_QUORUM;
+    pass_ms(1000, 0);
+    workload_end(&workload, now);
+
+    pass_ms(2000, 0);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), due_n * NODES * 4);
+
+    refusal = REASON_NONE;
+    pass_ms(1000, 0);
+    assert_int_equal(done_n, 10);
+    assert_int_equal(workload.phase, WORKLOAD_IDLE);
+}
+
+TEST(test_workload__scheduled_reads_are_the_only_ones)
+{
+    begin_with((struct workload_plan){.rate = 10, .reads = 20, .even = true, .local = true});
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    pass_ms(10000, 0);
+
+    assert_int_equal(count(OP_VERB_READ, 0, WORKLOAD_KEY_FORWARD), 200);
+    for (uint32_t i = 0; i < sent_n; i++) {
+        assert_int_equal(sent[i].command.local, sent[i].command.verb == OP_VERB_READ);
+    }
 }

@@ -129,6 +129,21 @@ TEST(test_check_writes__many_open_requests_do_not_blind_the_search)
     expect(check_reg_3, VERDICT_PASS, "50 reads");
 }
 
+TEST(test_check_writes__many_overlapping_writes_are_judged)
+{
+    const int64_t old = begin_with_a_write();
+    for (int64_t i = 0; i < 40; i++) {
+        const int64_t content = writes(6000 + i, 7000 + i, REASON_NONE);
+        if (i % 3 == 0) {
+            reads(6100 + 10 * i, 6105 + 10 * i, content);
+        }
+    }
+    expect(check_reg_3, VERDICT_PASS, "41 writes and 14 reads");
+
+    reads(8000, 8010, old);
+    expect(check_reg_3, VERDICT_FAIL, "");
+}
+
 TEST(test_check_writes__a_deleted_content_that_returns_fails)
 {
     const int64_t old = begin_with_a_write();

@@ -451,3 +451,43 @@ TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
     linear_free(&search);
     assert_in_range(yes, 2000, 18000);
 }
+
+/* Each write has a content of its own, or is a deletion. A read returns that of some recent one. */
+static void add_distinct_request(struct rand_state *r, int64_t at)
+{
+    add_random_request(r, at);
+    struct linear_op *op = &ops[ops_n - 1];
+    if (op->kind == LINEAR_WRITE && op->counter != 0) {
+        op->counter = ops_n;
+        op->unread = true;
+    } else if (op->kind == LINEAR_READ) {
+        op->counter = ops[ops_n - 2 - rand_below(r, min(ops_n - 1, (size_t)3))].counter;
+    }
+
+    for (size_t i = 0; i < ops_n && op->kind == LINEAR_READ; i++) {
+        ops[i].unread = ops[i].unread && ops[i].counter != op->counter;
+    }
+}
+
+TEST(test_linear__hiding_unread_writes_agrees_with_trying_every_order)
+{
+    struct rand_state r = {20270104};
+    struct linear *search = linear_new();
+    uint32_t yes = 0;
+
+    for (int round = 0; round < 20000; round++) {
+        begin();
+        add(LINEAR_WRITE, NOONE, 0, -100, -100)->counter = 1;
+        for (int64_t at = 0; at < 100; at += 10) {
+            add_distinct_request(&r, at);
+        }
+
+        const bool expected = any_order_of_register((1u << ops_n) - 1, 1);
+        const enum linear_verdict found = linear_check(search, ops, ops_n, false, &where);
+        assert_int_equal(found, expected ? LINEAR_YES : LINEAR_NO);
+        yes += expected;
+    }
+
+    linear_free(&search);
+    assert_in_range(yes, 1000, 19000);
+}

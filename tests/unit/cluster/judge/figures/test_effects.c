@@ -329,6 +329,17 @@ TEST_WITH(test_effects__a_leader_without_a_successor_leaves_the_run_unsteady, se
     assert_true(effects_from_first(&all).steady == TIMINGS_NONE);
 }
 
+TEST_WITH(test_effects__an_election_counts_if_the_old_leader_wins_it, set_up, tear_down)
+{
+    elect(GOOD_PUB, LATER);
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", LATER + 1000 * GOOD_MS);
+    good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", LATER + 2000 * GOOD_MS);
+    elect(GOOD_PUB, LATER + 2200 * GOOD_MS);
+    find();
+
+    assert_int_equal(all.at[1].timings.elect, 1200 * GOOD_MS);
+}
+
 TEST_WITH(test_effects__a_standstill_of_the_recorder_is_no_fault, set_up, tear_down)
 {
     good_run_fault(EVENT_FAULT, GOOD_RECORDER, "hang", LATER);

@@ -1,0 +1,124 @@
+#include "cluster/chaos/runner/scenario_request.h"
+
+#include "cluster/lab/host/slowdown.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define OUTSIDE_NUMBER 20
+#define NUMBERS_REUSED 50   /* after so many writes, so that the registry does not fill up */
+#define ANSWER_MS      5000 /* longer than a node takes to refuse */
+#define NO_FORWARD     "off"
+#define REFUSED        "refused"
+
+/* The steps of a lesson and the actions must return at once, so that the page can show what
+ * happens until the answer. */
+static bool is_watched(const struct scenario_step_state *st, const struct scenario_step *step)
+{
+    return st->scenario->lesson > 0 || step->at[0] != '\0';
+}
+
+/* The answer in the words of the field `value`, or else "no answer". */
+static const char *ask(struct scenario_step_state *st, const struct scenario_step *step,
+                       struct proc_id node, const struct msg *order, enum reason *ret_reason)
+{
+    const struct topology *t = &st->cluster->topology;
+    uint32_t ms = ANSWER_MS;
+    if (step->within[0] != '\0') {
+        ms = (uint32_t)duration_to_ms(scenario_step_within(step, t));
+    } else if (st->ops->world != NULL) {
+        ms *= slowdown_of(t); /* the link to real processes does that itself */
+    }
+
+    const struct operator_ask *asked = operator_ask_one(st->client, node, order, ms);
+    const struct msg_op_done *done = &asked->answer.op_done;
+    *ret_reason = asked->err == ERR_OK ? (enum reason)done->reason : REASON_TIMEOUT;
+
+    if (asked->err != ERR_OK) {
+        return "no answer";
+    }
+    if (*ret_reason != REASON_NONE) {
+        return REFUSED;
+    }
+    return done->text[0] != '\0' ? done->text : NO_FORWARD;
+}
+
+/* Without a number or a value, each write forwards another phone, so that its entry can be told
+ * from the others. A site with one phone forwards it to another number each time. */
+static void choose_forward(struct scenario_step_state *st, struct msg_op_command *c)
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct device_id phone = {t->phones_n - st->writes++ % NUMBERS_REUSED % t->phones_n};
+    const struct device_id to = {1};
+
+    snprintf(c->number, sizeof c->number, "%s", topology_device_number(t, phone));
+    if (t->phones_n == 1) {
+        snprintf(c->to, sizeof c->to, "%u", OUTSIDE_NUMBER + st->writes);
+    } else if (!device_id_eq(to, phone)) {
+        snprintf(c->to, sizeof c->to, "%s", topology_device_number(t, to));
+    }
+}
+
+static const char *number_of(const struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (step->number[0] != '\0') {
+        return step->number;
+    }
+    if (st->written[0] != '\0') {
+        return st->written;
+    }
+    return topology_device_number(t, (struct device_id){t->phones_n});
+}
+
+int scenario_request_write(struct scenario_step_state *st, const struct scenario_step *step,
+                           struct proc_id node)
+{
+    struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
+    struct msg_op_command *c = &order.op_command;
+    if (step->value[0] == '\0') {
+        choose_forward(st, c);
+    } else {
+        snprintf(c->number, sizeof c->number, "%s", number_of(st, step));
+        snprintf(c->to, sizeof c->to, "%s",
+                 strcmp(step->value, NO_FORWARD) != 0 ? step->value : "");
+    }
+    memcpy(st->written, c->number, sizeof st->written);
+
+    if (step->value[0] == '\0' || is_watched(st, step)) {
+        return operator_send(st->client, node, &order, st->ops->notice_ms, NULL);
+    }
+
+    enum reason reason = REASON_NONE;
+    (void)ask(st, step, node, &order, &reason);
+    snprintf(st->detail, sizeof st->detail, "%s: %s", topology_name(&st->cluster->topology, node),
+             reason == REASON_NONE ? "acknowledged" : reason_meaning(reason));
+    return OUTCOME_DONE;
+}
+
+int scenario_request_read(struct scenario_step_state *st, const struct scenario_step *step,
+                          struct proc_id node)
+{
+    const enum scenario_read kind =
+        step->read != SCENARIO_READ_NONE ? step->read : st->scenario->read;
+    struct msg order = {.kind = MSG_OP_COMMAND,
+                        .op_command = {.verb = OP_VERB_READ, .local = kind == SCENARIO_READ_LOCAL}};
+    snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
+
+    if (step->value[0] == '\0' && is_watched(st, step)) {
+        return operator_send(st->client, node, &order, st->ops->notice_ms, NULL);
+    }
+
+    enum reason reason = REASON_NONE;
+    const char *found = ask(st, step, node, &order, &reason);
+    const char *name = topology_name(&st->cluster->topology, node);
+    if (step->value[0] != '\0' && strcmp(found, step->value) != 0) {
+        snprintf(st->why, sizeof st->why, "the read of %s at %s gave `%.24s`, and not `%s`",
+                 order.op_command.number, name, found, step->value);
+        return OUTCOME_TIMEOUT;
+    }
+
+    snprintf(st->detail, sizeof st->detail, "%s at %s: %.24s", order.op_command.number, name,
+             found);
+    return OUTCOME_DONE;
+}

@@ -1,0 +1,42 @@
+/* client_figures: what the clients of the forwards and settings saw in a run: the waits of the
+ * workload's schedules, the stale reads, and the requests around the moments that matter. */
+#ifndef CLUSTER_JUDGE_FIGURES_CLIENT_FIGURES_H
+#define CLUSTER_JUDGE_FIGURES_CLIENT_FIGURES_H
+
+#include "cluster/judge/figures/request_log.h"
+#include "cluster/judge/figures/staleness.h"
+#include "cluster/judge/figures/waits.h"
+
+#define CLIENT_FIGURES_AROUND ((size_t)120) /* requests that are kept on each side of a moment */
+
+/* Consecutive requests. `at` is NULL until the moment has come. */
+struct client_figures_excerpt {
+    struct request *at;
+    size_t n;
+};
+
+/* Begins as all zero, apart from the first two fields. */
+struct client_figures {
+    int64_t from_us; /* earlier events are ignored */
+    int64_t illegal; /* the number of a read that REG-3 refuses, if known before its answer */
+
+    struct waits writes, reads;
+    uint64_t requests, stale_reads; /* also those off the schedules */
+
+    /* The first stale or illegal read, and the write that it has missed. Without one, its key is
+     * "". */
+    struct request wrong, missed;
+    struct client_figures_excerpt at_wrong, at_fault, at_start;
+
+    /* The remaining fields are private. */
+    struct request_log log;
+    struct staleness staleness;
+    struct waits_operation last_read; /* the staleness of the request that was answered last */
+    bool retries;
+    size_t overtaken; /* the writes before this one have succeeded */
+};
+
+void client_figures_take(struct client_figures *c, const struct event *e);
+void client_figures_deinit(struct client_figures *c);
+
+#endif

@@ -1,0 +1,185 @@
+#!/usr/bin/env bats
+# What a client sees, in virtual time: the laws of its figures, the step `read`, given logs, the timeline and the exported history.
+
+# bats file_tags=computes
+bats_require_minimum_version 1.5.0
+load helper
+
+FAULTS=(
+    'fault: slow, target: "all:nodes", latency: 20ms'
+    'fault: disk_slow, target: "all:nodes", latency: 50ms'
+    'fault: crash, target: leader'
+    'fault: hang, target: leader'
+    'fault: hang, target: follower'
+    'fault: partition, sides: "leader / follower"'
+    'fault: unplug, target: "all:nodes"'
+)
+
+setup() {
+    rehome_find
+    cd "$BATS_TEST_TMPDIR" || return
+}
+
+# scenario FAULT CALM [LINE...]: write mine.yaml, with that fault for 3 s and that calm time after it.
+scenario() {
+    cat >mine.yaml <<END
+name: mine
+title: A client under a fault
+topology: lesson-three
+exact: true
+writes: 20
+reads: 20
+faults: [{at: 0s, for: 3s, $1}]
+given: [{step: healthy, within: 30s, text: healthy}, {step: look_on, within: 100ms, by: 100ms, text: a random time}]
+when: [{step: faults, within: 1ms, text: the fault}]
+then: [{step: look_on, within: $2, text: a calm time}]
+finally: [{step: healthy, within: 30s, text: healthy}, {step: look_on, within: 2s, text: the last answers}]
+END
+    printf '%s\n' "${@:3}" >>mine.yaml
+}
+
+# trials OPTION...: sweep mine.yaml, and print its trials as JSON.
+trials() {
+    "$REHOME" sweep ./mine.yaml --seeds 1..4 --jobs 1 --quiet --report out "$@" >/dev/null
+    python3 -c 'import csv, json
+def value(text):
+    try:
+        return float(text)
+    except ValueError:
+        return text or None
+print(json.dumps([{key: value(text) for key, text in row.items()} for row in csv.DictReader(open("out/trials.csv"))]))'
+}
+
+# logs_are_refused TEXT LOG...: the logs of S1, S2 and so on are refused with that text.
+logs_are_refused() {
+    local n=0 log
+    printf 'name: mine\ntitle: Logs\ntopology: lesson-three\nlogs:\n' >mine.yaml
+    for log in "${@:2}"; do echo "  - {node: S$((n += 1)), terms: [$log]}" >>mine.yaml; done
+
+    run -78 "$REHOME" sim --scenario ./mine.yaml
+    [[ "$(tr -s '\n ' ' ' <<<"$output")" == *"mine.yaml:"*"$1"* ]]
+}
+
+@test "client: no write is quicker than its commit, no linearizable read is stale, and a calm time changes no median" {
+    for fault in "${FAULTS[@]}"; do
+        echo "$fault"
+        scenario "$fault" 100ms
+        trials >short.json
+        scenario "$fault" 10s
+        trials >long.json
+
+        jq_true 'length == 4 and all(.write_p50_ms >= 0.9 * (.commit_p50_ms // 0) and .read_p50_ms > 0)' <long.json
+        jq_true 'all(.stale_reads_percent == 0 and .stale_max_ms == 0)' <long.json
+        jq_true 'all((.elections > 0) == (.elect_ms != null))' <long.json
+        jq_true --slurp 'transpose | all(. as [$a, $b] | all("commit_p50_ms", "write_p50_ms", "read_p50_ms";
+            (($a[.] // 0) - ($b[.] // 0) | fabs) <= 0.02 * ($a[.] // 0)))' short.json long.json
+    done
+}
+
+@test "client: a node that hangs costs its share of the operations one timeout, however long it hangs" {
+    scenario 'fault: hang, target: follower' 1s
+    trials --vary client_timeout=200ms,1s --vary hang.for=2s,8s >trials.json
+
+    jq_true 'all((if .client_timeout == "1s" then 1000 else 200 end) as $timeout
+        | .write_p50_ms < 5 and .write_p99_ms > $timeout and .write_max_ms < $timeout + 5 and .read_max_ms < $timeout + 70)' <trials.json
+}
+
+@test "client: after an outage every write has waited for its end, and REG-3 still judges every read" {
+    scenario 'fault: unplug, target: "all:nodes"' 1s
+    sed -i 's/: 20$/: 50/; s/for: 3s/for: 8s/' mine.yaml
+
+    "$REHOME" scenario run ./mine.yaml --backend sim --json --quiet >verdict.json
+    jq_true '.replication | .write_max_us > 8000000 and .write_p50_us > 4000000 and .write_max_us < 10000000' <verdict.json
+    jq_true '.checks[] | select(.id == "REG-3") | .verdict == "pass" and .cases.excused == 0' <verdict.json
+}
+
+@test "client: local reads at a node that is cut off are stale, and the report shows the first one" {
+    scenario 'fault: partition, sides: "S2 / S1,S3"' 1s 'read: local'
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --json --quiet >verdict.json
+
+    jq_true '.verdict == "pass" and (.replication | .stale_reads_percent > 20 and .stale_reads_percent < 50
+        and .stale_max_us > 2000000 and .stale_max_us < 3000000 and .read_max_us == 0)' <verdict.json
+    grep -q 'The first stale read.*It missed the .*<g class=missed>.*<g class=stale>' run/report.html
+}
+
+@test "client: the history of forwards has a return for every call, and marks an unknown outcome" {
+    scenario 'fault: unplug, target: leader' 1s
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet
+    "$REHOME" check run --export-history --forwards >history.edn
+
+    run -1 grep -Ev '^\{:process [0-9]+, :type :(invoke|ok|info), :f :(get|put), :key "rehome-trial-[0-4]", :value (nil|"[0-9]*")\}$' history.edn
+    awk '{ calls = $4 == ":invoke," } calls == open[$2] + 0 { exit 1 } { open[$2] = calls }
+         END { for (p in open) if (open[p]) exit 1 }' history.edn
+    [[ "$(tail -n 1 history.edn)" == *":type :info, :f :put"* ]]
+    run -64 "$REHOME" check run --forwards
+}
+
+@test "client: the step read says what it has found, and fails the run if it expected something else" {
+    cat >mine.yaml <<'END'
+name: mine
+title: Write here, read there
+topology: lesson-three
+exact: true
+sweep: {}
+given: [{step: healthy, within: 30s, text: healthy}, {step: lead, target: S1, within: 5s, text: S1 leads}]
+when:
+  - {step: read, target: S2, number: 1001, value: "off"}
+  - {step: cut, sides: "S2 / S1,S3"}
+  - {step: write, target: S1, number: 1001, value: 55}
+  - {step: read, target: S3, value: 55}
+  - {step: read, target: S2, read: local}
+  - {step: read, target: S2, value: refused}
+then: [{step: heal}]
+finally: [{step: healthy, within: 30s, text: healthy}, {step: look_on, within: 11s, text: calm}]
+END
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"write: S1: acknowledged"*"read: 1001 at S3: 55"*"read: 1001 at S2: off"*"read: 1001 at S2: refused"* ]]
+
+    sed -i 's/read: local/&, value: 55/' mine.yaml
+    run -1 "$REHOME" scenario run ./mine.yaml --backend sim
+    # shellcheck disable=SC2016 # the quotes of the message
+    [[ "$output" == *'the read of 1001 at S2 gave `off`, and not `55`'* ]]
+
+    sed -i 's/number: 1001/number: 9/' mine.yaml
+    run -78 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"there is no number '9'"* ]]
+}
+
+@test "client: logs that Raft cannot produce are refused with the reason" {
+    logs_are_refused "must begin with an entry of term 1" "2, 2"
+    logs_are_refused "entry 3 has term 2 after term 3" "1, 3, 2"
+    logs_are_refused "both have entries of term 3" "1, 2, 3" "1, 1, 3"
+    logs_are_refused "both have entries of term 2" "1, 2" "1, 1, 2"
+    logs_are_refused "could not win a majority of 3 voters" "1, 2" "1, 3" "1, 4"
+    logs_are_refused "starts with no member 'S4'" 1 1 1 1
+}
+
+@test "client: a run starts with the logs of Figure 8 (c), and its copy of the file has them too" {
+    cat >mine.yaml <<'END'
+name: mine
+title: An old entry on a majority
+topology: lesson-three
+start_together: true
+logs:
+  - {node: S1, terms: [1, 2]}
+  - {node: S2, terms: [1, 3]}
+  - {node: S3, terms: [1, 2]}
+faults: [{at: 0s, for: 1s, fault: crash, target: S1}]
+given:
+  - {step: look_on, within: 50ms, text: connected}
+  - {step: time_out, target: S2}
+  - {step: healthy, within: 30s, text: healthy}
+END
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet
+    run -0 "$REHOME" raft trace --run run
+    [[ "$output" == *"S2   has a majority, and leads term 4"*"S3   drops 1 uncommitted entry from index 2"* ]]
+    grep -qF '{node: S2, terms: [1, 3]}' run/played.yaml
+}
+
+@test "client: the experiment on reads shows what its page says" {
+    "$REHOME" sweep reads --seeds 1..3 --report out --json --quiet >sweep.json
+
+    jq_true '[.rows[].figures] | (.[:4] | all(.stale_reads_percent.max == 0) and .[3].read_p50_ms.min > 320 and .[0].read_p50_ms.max < 40)
+        and (.[4:] | all(.read_max_ms.max == 0 and .stale_reads_percent.min > 0 and .stale_max_ms.max < 150))' <sweep.json
+    [ "$(grep -o '<b>Chance that a read sees a write' out/sweep.html | wc -l)" = 1 ]
+}
