@@ -75,6 +75,25 @@ test("clicks alone cause a split vote, and the saved file plays to the same dige
     await saveAndReplay(tools);
   }));
 
+test("a user writes, and reads the old value at a server that is cut off, and the new one at another", () =>
+  classroom([], async (tools) => {
+    const { sees } = tools;
+    const { stepUntil, on, withRole } = handsOf(tools);
+    const [leader] = await withRole("leader");
+    const [cutOff, other] = await withRole("follower");
+
+    await on(cutOff, "Isolate");
+    await on(leader, "Write");
+    await stepUntil("event", `${leader} answers a write`);
+    await on(cutOff, "Local read");
+    await sees(`Read 1012 (local) at ${cutOff}: no forward`);
+
+    await on(other, "Linearizable read");
+    await stepUntil("event", `${other} answers a linearizable read`);
+    await sees(`Read 1012 (linearizable) at ${other}: 1001`);
+    await saveAndReplay(tools);
+  }));
+
 test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it plays to the same digest", () =>
   classroom([], async (tools) => {
     const { page, sees } = tools;

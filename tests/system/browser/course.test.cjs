@@ -29,6 +29,7 @@ function look() {
     names: all(".machine .name")
       .map((one) => one.textContent)
       .join(""),
+    isGrid: all(".terms-grid").length > 0,
     cables: all(".scene .cable").length,
     servers: all(".machine").length,
     drawn: looks(".shelves"),
@@ -60,7 +61,7 @@ async function walkAll(page, runs) {
       !seen.tooWide && (!seen.tooHigh || page.viewportSize().width === PHONE.width),
       `${step.hash} does not fit`,
     );
-    assert.ok(step.nth > 1 || seen.extras === 0, `${step.hash} shows more than the servers`);
+    assert.ok(step.nth > 1 || seen.extras === 0 || seen.isGrid, `${step.hash} shows more than the servers`);
     assert.match(seen.names, /^(S\d)*$/, step.hash);
     assert.deepEqual(seen.explained, seen.drawn, step.hash);
     if (step.nth > 1) assert.equal(seen.cables, (seen.servers ** 2 - seen.servers) / 2, step.hash);

@@ -17,7 +17,7 @@ export const stateOf = (playback: Playback) => `${playback.changes.value} ${play
 export function stepOf(words: string[]): Step {
   const [command = "", first = "", second = ""] = words;
   const option = (name: string) => (words.includes(name) ? words[words.indexOf(name) + 1] : undefined);
-  const [service, net] = [option("--service"), option("--net")];
+  const [service, net, read] = [option("--service"), option("--net"), option("--read")];
 
   switch (command) {
     case "kill":
@@ -27,7 +27,7 @@ export function stepOf(words: string[]): Step {
     case "partition":
       return { step: "cut", sides: first, one_way: words.includes("--one-way"), ...(net && { net }) };
     case "forward":
-      return { step: "write", target: option("--node") ?? "" };
+      return { step: read ? "read" : "write", target: option("--node") ?? "", ...(read && { read }) };
     case "phone":
       return { step: "register" };
     case "raft":

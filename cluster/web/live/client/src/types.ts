@@ -59,7 +59,10 @@ export type Panel =
   | "votes"
   | "match"
   | "phones"
-  | "comparison";
+  | "comparison"
+  | "forwards"
+  | "requests"
+  | "grid";
 
 export interface LessonStep {
   /** The runs of release 1.0.0 have none. */
@@ -190,6 +193,18 @@ export interface Registration {
   holders: string[];
 }
 
+/** A write or read of a forward by a user or a step. */
+export interface ForwardRequest {
+  kind: "write" | "local" | "linearizable";
+  node: string;
+  number: string;
+  /** What is written, or was found; empty for no forward. */
+  value: string;
+  asked_us: number;
+  answered_us: number | null;
+  outcome: "succeeded" | "refused" | "unknown";
+}
+
 export interface RaftView {
   /** In the order of the processes. */
   nodes: RaftNode[];
@@ -200,6 +215,8 @@ export interface RaftView {
   /** The first index at which two members have entries of different terms. */
   conflict_at: number | null;
   registration: Registration | null;
+  /** The last few, oldest first. */
+  requests: ForwardRequest[];
   /** The latest moment at which Raft did something, in sentences. */
   step_us: number;
   step: string[];

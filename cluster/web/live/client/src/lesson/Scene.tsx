@@ -3,7 +3,7 @@ import { kindOf, progressOf } from "../raft/flight";
 import { type Node, timeLeft } from "../raft/nodes";
 import { along, type Point } from "../raft/Ring";
 import type { Place } from "./guide";
-import { type Marks, phoneOf, registryOf } from "./marks";
+import { appliedOf, type Marks, phoneOf } from "./marks";
 
 const [WIDTH, HEIGHT, RADIUS, LANE] = [560, 420, 54, 19];
 /** Above and below the servers, for their notes. */
@@ -17,14 +17,15 @@ function pointOf(nth: number, count: number): Point {
   return [WIDTH / 2 - (WIDTH / 2 - RADIUS - 6) * Math.sin(angle(nth)), MARGIN + depth * (HEIGHT - 2 * MARGIN)];
 }
 
-function roleOf({ shows }: Place, node: Node): string {
+export function roleOf({ shows }: Place, node: Node): string {
   if (node.role === "down") return "crashed";
   if (!shows("roles") && !node.stopped && node.role !== "spare") return "";
   return node.role === "pre-vote" ? "candidate" : node.role;
 }
 
-function noteOf(place: Place, node: Node): string {
-  if (place.shows("registry")) return `registry: phone at ${registryOf(place, node) ?? "…"}`;
+export function noteOf(place: Place, node: Node): string {
+  if (place.shows("registry")) return `registry: phone at ${appliedOf(place, node, "node") ?? "…"}`;
+  if (place.shows("forwards")) return `holds: ${appliedOf(place, node, "forward") ?? "nothing"}`;
 
   // A vote of an earlier term would read as one in this election.
   const outdated = place.frame.processes.some((other) => (other.raft?.term ?? 0) > node.raft.term);

@@ -3,12 +3,14 @@ import { useLayoutEffect } from "preact/hooks";
 import { get, useAnswer } from "../api";
 import { LessonChecks } from "../Ending";
 import { termColour, timeLeft } from "../raft/nodes";
+import { Requests } from "../raft/Requests";
 import { isCourse, isReplay } from "../replay";
 import { link } from "../route";
 import { save } from "../simulation";
 import type { Verdict } from "../types";
 import { Lessons } from "./Bar";
 import { Choices, Comparison, Emphasised, Onward } from "./Caption";
+import { Grid } from "./Grid";
 import { type Place, toggleFullScreen, useGuide } from "./guide";
 import { type Box, type Marks, marksOf, phoneOf, serversOf } from "./marks";
 import { Scene } from "./Scene";
@@ -84,7 +86,7 @@ function Phones({ site, frame }: Place) {
 
 function Legend({ place: { shows, frame }, marks }: { place: Place; marks: Marks }) {
   const cells = marks.rows.flatMap((row) => row.cells);
-  const boxes = cells.flatMap((cell) => [cell.box, cell.gone]);
+  const boxes = cells.flatMap((cell) => (shows("grid") ? [cell.box] : [cell.box, cell.gone]));
   const item = (shown: boolean, mark: string, text: string) =>
     shown && (
       <span key={text}>
@@ -111,6 +113,7 @@ function Legend({ place: { shows, frame }, marks }: { place: Place; marks: Marks
         "",
         "each term has its own colour",
       )}
+      {item(shows("grid"), "", "the number in a box is its term")}
       {item(
         boxes.some((box) => box?.label === "note"),
         "",
@@ -154,6 +157,7 @@ export function Stage({ place, loading }: { place: Place; loading: boolean }) {
   const { playback, site, frame, lesson, simulation, step, nth, shows } = place;
   const guide = useGuide(place);
   const marks = marksOf(place);
+  const shelves = shows("logs") && !shows("grid");
   // Only a file, or a simulation that the page may save, has a verdict.
   const ends = step.step === "claim" && (isReplay || playback.drives);
   useLayoutEffect(() => {
@@ -189,10 +193,17 @@ export function Stage({ place, loading }: { place: Place; loading: boolean }) {
         <Outcome key={simulation?.scenario} {...place} />
       ) : (
         <div class="picture">
-          <Scene place={place} marks={marks} />
-          {shows("logs") && (
+          {shows("grid") ? (
             <div>
-              <Shelves place={place} marks={marks} />
+              <Grid place={place} marks={marks} />
+            </div>
+          ) : (
+            <Scene place={place} marks={marks} />
+          )}
+          {(shelves || shows("requests")) && (
+            <div>
+              {shelves && <Shelves place={place} marks={marks} />}
+              {shows("requests") && <Requests frame={frame} />}
             </div>
           )}
           {shows("phones") && <Phones {...place} />}

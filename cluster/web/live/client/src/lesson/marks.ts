@@ -7,6 +7,8 @@ import type { Frame, Message } from "../types";
 import type { Place } from "./guide";
 
 const COLUMNS_MAX = 6;
+/** The grid shows only terms, so it has room for more. */
+const GRID_COLUMNS_MAX = 16;
 /** A recovery moves the indexes on by at least this. */
 const ERA = 1e6;
 
@@ -48,26 +50,27 @@ export function phoneOf(frame: Frame): { node?: string; state: string } {
   return { node, state: node ? `registered with ${node}` : "has no server" };
 }
 
-/** The server of the newest registration that a node has applied. */
-export function registryOf(place: Place, node: Node): string | undefined {
+/** The server of the newest registration that a node has applied, or the target of its newest forward. */
+export function appliedOf(place: Place, node: Node, field: "node" | "forward"): string | undefined {
   const applied = Object.keys(place.frame.raft.entries)
     .map((key) => Number.parseInt(key, 10))
     .filter((index) => index <= node.raft.applied);
   return applied
     .sort((a, b) => b - a)
-    .map((index) => contentOf(place, index, termAt(node.log, index))?.node)
+    .map((index) => contentOf(place, index, termAt(node.log, index))?.[field])
     .find(Boolean);
 }
 
 /** The newest indexes that a node holds. The last entry of the setup stands for all of it. */
-function columnsOf({ lesson }: Place, nodes: Node[]): number[] {
+function columnsOf({ lesson, shows }: Place, nodes: Node[]): number[] {
+  const [most, first] = shows("grid") ? [GRID_COLUMNS_MAX, 1] : [COLUMNS_MAX, lesson.setup || 1];
   const newest = nodes.flatMap((node) =>
-    Array.from({ length: COLUMNS_MAX }, (_, i) => lastOf(node) - i).filter((index) => isOfEra(node, index)),
+    Array.from({ length: most }, (_, i) => lastOf(node) - i).filter((index) => isOfEra(node, index)),
   );
   return [...new Set(newest)]
-    .filter((index) => index >= (lesson.setup || 1))
+    .filter((index) => index >= first)
     .sort((a, b) => a - b)
-    .slice(-COLUMNS_MAX);
+    .slice(-most);
 }
 
 /** The snapshot of a recovery need not hold the entries of the log before it. */
@@ -77,8 +80,8 @@ function cellOf(place: Place, node: Node, index: number, leader?: Node): Cell {
   const { shows, lesson, since } = place;
   const boxOf = (look: Box["look"], term?: number): Box => ({
     look,
-    label: labelOf(place, index, term),
-    term: shows("terms") && index !== lesson.setup ? term : undefined,
+    label: shows("grid") ? "" : labelOf(place, index, term),
+    term: shows("grid") || (shows("terms") && index !== lesson.setup) ? term : undefined,
   });
 
   const state = isOfEra(node, index) && stateOf(node, index);
@@ -122,7 +125,7 @@ function wordsOf({ shows, messages }: Place, m: Message): string {
 export function marksOf(place: Place) {
   const { frame, shows, since } = place;
   const nodes = nodesOf(frame);
-  const columns = shows("logs") ? columnsOf(place, nodes) : [];
+  const columns = shows("logs") || shows("grid") ? columnsOf(place, nodes) : [];
   const packets = (shows("messages") ? place.messages : []).flatMap((message) => {
     const dropped = message.dropped_us ?? 0;
     const lost =
@@ -139,7 +142,7 @@ export function marksOf(place: Place) {
     rows: nodes.map((node) => ({ node, cells: columns.map((index) => cellOf(place, node, index, leaderOf(nodes))) })),
     cuts,
     // The first step shows only the servers. The cables then stay, so that a repair does not look like a loss.
-    wired: nodes.length > 1 && (place.nth > 0 || shows("messages") || cuts.size > 0),
+    wired: !shows("grid") && nodes.length > 1 && (place.nth > 0 || shows("messages") || cuts.size > 0),
   };
 }
 

@@ -78,6 +78,8 @@ function NodeActions({ site, playback, node }: Props & { node: Node }) {
         )}
         {button("Time out", ["raft", "timeout", name], idle || noTimer)}
         {button("Write", ["forward", number, "off", "--node", name, "--no-wait"], idle)}
+        {button("Local read", ["forward", number, "--node", name, "--read", "local"], idle)}
+        {button("Linearizable read", ["forward", number, "--node", name, "--read", "linearizable"], idle)}
         {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle)}
         {button(spare ? "Add" : "Remove", ["raft", spare ? "add" : "remove", name, "--no-wait"], spare && stopped)}
       </div>
@@ -174,7 +176,7 @@ export function Hands(props: Props) {
     );
   return (
     <div class="hands soft">
-      {!whyNot() && <p>Click a node to kill it, time it out, or write through it.</p>}
+      {!whyNot() && <p>Click a node to kill it, time it out, or write and read through it.</p>}
       {playback.traced.value && (
         <p>
           Click a message to read it{playback.drives && ", and to drop, delay or duplicate it"}. The ring around a node

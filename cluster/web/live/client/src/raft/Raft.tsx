@@ -9,6 +9,7 @@ import { Hands, InFlight } from "./Hands";
 import { Logs } from "./Logs";
 import { nodesOf } from "./nodes";
 import { Phone } from "./Phone";
+import { Requests } from "./Requests";
 import { Ring } from "./Ring";
 import { SpaceTime } from "./SpaceTime";
 
@@ -45,6 +46,7 @@ export function Raft(props: FrameProps & { playback: Playback }) {
         </h2>
         <Ring {...props} nodes={nodes} />
         <Hands {...props} />
+        {frame.raft.requests.length > 0 && <Requests frame={frame} />}
       </section>
       <div class="column">
         <Logs {...props} nodes={nodes} />
