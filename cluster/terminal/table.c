@@ -123,6 +123,11 @@ static struct column_layout measure(const struct table *t, size_t column)
     return m;
 }
 
+int table_width(const struct table *t, size_t column)
+{
+    return measure(t, column).max_width;
+}
+
 /* Hand out the spare width one character at a time, each to the column where it saves the most
  * lines. */
 static void distribute_width(struct column_layout *columns, size_t n, int room)

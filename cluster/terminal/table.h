@@ -22,6 +22,8 @@ void table_row(struct table *t);
 void table_cell(struct table *t, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* A cell with a number, or "-" if it is unknown. */
 void table_number(struct table *t, bool known, uint64_t v);
+/* The width of the longest cell or the heading of a column. */
+int table_width(const struct table *t, size_t column);
 /* Print and free. */
 void table_end(struct table **t);
 /* As table_end, for a table that will be redrawn: prints only its first lines and returns their

@@ -95,6 +95,13 @@ with() {
     is "[.faults, .exercised] == $first"
 }
 
+@test "the table of a hard run fits 80 columns, also with the long targets of cuts" {
+    run -0 "$REHOME" chaos --backend sim --hard --topology small --duration 30s --seed 2 --faults partition,one_way
+    table=$(sed -n '/ AT FAULT /,/the faults came and went/p' <<<"$output")
+    [[ "$table" == *" / "*,* ]]
+    [ "$(wc -L <<<"$table")" = 80 ]
+}
+
 @test "an aimed fault hits the process of its moment at once, and is saved with that target" {
     while IFS=';' read -r moment cause event; do
         echo "$moment"

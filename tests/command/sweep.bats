@@ -94,6 +94,8 @@ refused() {
     [[ "$output" == *"6 trials: 0 passed, 6 failed"*"seed 1: STEP: never true"* ]]
     [ "$(cells verdict)" = "fail fail fail fail fail fail" ]
     grep -q '10ms (3 never)' out/sweep.html
+    grep -q '<td>10ms<td class=n>- <small class=never>3 never' out/sweep.html
+    run -1 grep -q '>0 never' out/sweep.html
 
     echo 'sweep: {trials: 2, parts: [{fails: [STEP]}]}' >>mine.yaml
     run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --json
@@ -310,6 +312,25 @@ END
 
     run -0 --separate-stderr "$REHOME" sweep handover --seeds 1..3 --json
     holds '[.rows[].figures.write_max_ms] | .[0].min > 120 and (.[1:] | all(.max < 100))'
+}
+
+@test "sweep: the progress tells the intended failures from the others" {
+    sed -i 's/^then:.*/then: [{step: no_quorum, within: 1s, text: never true}]/' mine.yaml
+    run -1 script -qec "'$REHOME' sweep ./mine.yaml --seeds 1..200" /dev/null
+    [[ "$output" =~ of\ 200,\ [0-9]+\ failed,\ [0-9]+\ s\ left ]]
+
+    echo 'sweep: {parts: [{fails: [STEP]}]}' >>mine.yaml
+    run -0 script -qec "'$REHOME' sweep ./mine.yaml --seeds 1..200" /dev/null
+    [[ "$output" =~ of\ 200,\ [0-9]+\ failed\ as\ intended,\ [0-9]+\ s\ left ]]
+}
+
+@test "sweep: long headings take two lines, so that the tables fit 80 columns" {
+    run -0 --separate-stderr "$REHOME" sweep slow-follower --seeds 1..2
+    [[ "$output" == *$'\nDISK_SLOW. SNAPSHOT_\nLATENCY    KEEPS     TRIALS '* ]]
+
+    run -0 --separate-stderr "$REHOME" sweep election-timeout --seeds 1..3
+    [[ "$output" == *$'\nELECTION_\nSPREAD    TRIALS '* ]]
+    [ -z "$(awk '/ TRIALS |^[0-9]+ms / && length > 80' <<<"$output")" ]
 }
 
 @test "sweep: trials on real processes stand beside the simulated ones" {

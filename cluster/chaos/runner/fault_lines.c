@@ -3,6 +3,11 @@
 #include "cluster/judge/figures/fault_words.h"
 
 #include <stdio.h>
+#include <string.h>
+
+#define AT_WIDTH     6
+#define FAULT_WIDTH  14
+#define TARGET_WIDTH 12
 
 void fault_lines_take(struct fault_lines *t, const struct event *e)
 {
@@ -31,13 +36,30 @@ static void put_seconds(int width, int decimals, int64_t us)
     }
 }
 
+/* A long target, such as that of a cut, first takes the room that the fault's word leaves. If that
+ * is not enough, the figures go on the next line, so that they stay in their columns. */
+static void put_fault(const char *word, const char *whom)
+{
+    const int room = FAULT_WIDTH + TARGET_WIDTH - (int)strlen(word);
+    const int length = (int)strlen(whom);
+
+    if (length <= TARGET_WIDTH) {
+        fprintf(stderr, " %-*s %-*s", FAULT_WIDTH, word, TARGET_WIDTH, whom);
+    } else if (length <= room) {
+        fprintf(stderr, " %s %*s", word, room, whom);
+    } else {
+        fprintf(stderr, " %-*s %s\n", FAULT_WIDTH, word, whom);
+        fprintf(stderr, "%*s %*s %*s", AT_WIDTH, "", FAULT_WIDTH, "", TARGET_WIDTH, "");
+    }
+}
+
 static void put_line(const struct effects *all, const struct effect *e)
 {
     const struct timings *t = &e->timings;
     char whom[FAULT_WORDS_TARGET_LEN];
-    put_seconds(6, 0, t->fault_at - all->at[0].timings.fault_at);
-    fprintf(stderr, " %-14s %-12s", fault_word(e->fault.kind),
-            fault_words_target(all->state.topology, e->fault.parts, whom));
+    put_seconds(AT_WIDTH, 0, t->fault_at - all->at[0].timings.fault_at);
+    put_fault(fault_word(e->fault.kind),
+              fault_words_target(all->state.topology, e->fault.parts, whom));
     put_seconds(6, 1,
                 e->fault.until_us != SITE_NEVER ? e->fault.until_us - t->fault_at : TIMINGS_NONE);
     put_seconds(8, 2, t->detect);

@@ -94,11 +94,13 @@ static void put_count(FILE *out, uint32_t count)
     fprintf(out, "<td class=\"n%s\">%u", count > 0 ? " bad" : "", count);
 }
 
-/* The results come before the counts, because a phone shows only the first columns. */
+/* The results come before the counts, because a phone shows only the first columns. There the mean
+ * also says how many trials it leaves out. */
 static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, bool formula)
 {
     char text[MEASURE_TEXT_LEN];
     const struct measure_sum sum = sweep_sum_figure(at, figure);
+    const uint32_t never = sweep_sum_never(at, &sum);
 
     fputs("<tr>", out);
     for (uint32_t i = 0; i < at->part->axes_n; i++) {
@@ -113,6 +115,9 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
     if (sum.margin != MEASURE_NONE) {
         fprintf(out, " <small>±%s</small>", measure_text(sum.margin, text));
     }
+    if (never > 0) {
+        fprintf(out, " <small class=never>%u never</small>", never);
+    }
     for (enum measure_stat stat = MEASURE_P50; stat < MEASURE_SHOWN; stat++) {
         fprintf(out, "<td class=n>%s", measure_text(measure_supported(&sum, stat), text));
     }
@@ -122,7 +127,7 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
     }
 
     fprintf(out, "<td class=n>%u", at->trials);
-    put_count(out, sweep_sum_never(at, &sum));
+    put_count(out, never);
     put_count(out, at->verdicts[VERDICT_FAIL]);
     put_count(out, at->verdicts[VERDICT_INCONCLUSIVE]);
     put_count(out, at->unplayed);

@@ -7,6 +7,8 @@
 #include <ctype.h>
 
 #define PROBLEMS_MAX 3 /* the page has one for every row */
+#define HEADING_MAX \
+    12 /* a longer heading of a setting takes two lines, to keep within 80 columns */
 
 /* The columns that a table has only if they say something. */
 struct extras {
@@ -41,16 +43,57 @@ static struct table *table_of(const struct sweep *s, const struct sweep_part *pa
         }
     }
 
-    struct table *table = table_new(columns);
-    for (uint32_t i = part->written.labels.at_count > 0 ? 1 : 0; i < part->axes_n; i++) {
-        char head[SETTING_NAME_LEN];
-        snprintf(head, sizeof head, "%s", setting_short(part->axes[i].name));
-        for (char *c = head; *c != '\0'; c++) {
-            *c = (char)toupper((unsigned char)*c);
-        }
-        table_rename(table, i, head);
+    return table_new(columns);
+}
+
+static void write_heading(const struct sweep_part *part, uint32_t axis, char ret[SETTING_NAME_LEN])
+{
+    const bool labelled = axis == 0 && part->written.labels.at_count > 0;
+    snprintf(ret, SETTING_NAME_LEN, "%s",
+             labelled ? columns_head(COLUMN_SETTING) : setting_short(part->axes[axis].name));
+    for (char *c = ret; *c != '\0'; c++) {
+        *c = (char)toupper((unsigned char)*c);
     }
-    return table;
+}
+
+/* How much of a heading goes on the upper line: all before its last word, if it is long. */
+static int upper_length(const char *heading)
+{
+    int n = (int)strlen(heading);
+    if (n <= HEADING_MAX) {
+        return 0;
+    }
+
+    while (n > 0 && heading[n - 1] != '_' && heading[n - 1] != '.') {
+        n--;
+    }
+    return n;
+}
+
+/* Name the columns of the settings, and print the upper line of their headings if there is one. */
+static void head_settings(struct table *table, const struct sweep_part *part)
+{
+    int gap = 0; /* from the end of what is printed to this column */
+    bool printed = false;
+
+    for (uint32_t i = 0; i < part->axes_n; i++) {
+        char heading[SETTING_NAME_LEN], lower[SETTING_NAME_LEN];
+        write_heading(part, i, heading);
+        const int upper = upper_length(heading);
+        snprintf(lower, sizeof lower, "%-*s", upper, heading + upper);
+        table_rename(table, i, lower);
+
+        if (upper > 0) {
+            printf("%*s%.*s", gap, "", upper, heading);
+            gap = -upper;
+            printed = true;
+        }
+        gap += table_width(table, i) + 1;
+    }
+
+    if (printed) {
+        putchar('\n');
+    }
 }
 
 static void add_row(struct table *table, const struct sweep_sample *at, uint32_t figure,
@@ -97,6 +140,7 @@ static void print_table(const struct sweep *s, const struct sweep_part *part, ui
     for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
         add_row(table, &at, figure, has);
     }
+    head_settings(table, part);
     table_end(&table);
 }
 

@@ -9,6 +9,7 @@
 #include "cluster/lab/host/privileges.h"
 #include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/advice.h"
+#include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -20,12 +21,12 @@
  * after a round, so that the pool's limit applies to about one trial. */
 #define ROUND_US 5000000
 #define LIMIT_S  600
-#define LINE_US  10000000 /* between two lines of progress, without a terminal */
-#define BAR      "##############################"
+#define LINE_US  10000000       /* between two lines of progress, without a terminal */
+#define BAR      "############" /* so short that the counts fit beside it in 80 columns */
 
 /* In memory that the workers share. */
 struct queue {
-    _Atomic uint32_t next, done, failed;
+    _Atomic uint32_t next, done, failed, intended;
     uint32_t playing[]; /* by worker: the number of its last trial, from 1 */
 };
 
@@ -61,10 +62,17 @@ static void show_progress(struct player *p)
         return;
     }
 
-    char line[96];
+    char line[128] = "";
+    text_add(line, sizeof line, "%u of %u", done, p->n);
+    if (p->queue->failed > 0) {
+        text_add(line, sizeof line, ", %u failed", (uint32_t)p->queue->failed);
+    }
+    if (p->queue->intended > 0) {
+        text_add(line, sizeof line, ", %u failed as intended", (uint32_t)p->queue->intended);
+    }
+
     const double left_s = (double)(now_us - p->began_us) / 1e6 * (p->n - done) / done;
-    snprintf(line, sizeof line, "%u of %u, %u failed, %.0f s left", done, p->n,
-             (uint32_t)p->queue->failed, left_s);
+    text_add(line, sizeof line, ", %.0f s left", left_s);
 
     /* A real trial may print, so it gets whole lines. */
     if (isatty(STDERR_FILENO) && p->side == SWEEP_SIM) {
@@ -111,7 +119,8 @@ static void finish(const struct player *p, struct sweep_trial *t, enum verdict v
     t->done = true;
 
     p->queue->done++;
-    p->queue->failed += verdict == VERDICT_FAIL;
+    p->queue->failed += verdict == VERDICT_FAIL && !t->intended;
+    p->queue->intended += verdict == VERDICT_FAIL && t->intended;
 }
 
 static void simulate(const struct player *p, uint32_t index)

@@ -109,6 +109,10 @@ test("with two controller sides a record links to its call, and its disposition 
         .locator(".rows tbody td:nth-child(4)", { hasText: /^\d+ [a-z]+ / })
         .first()
         .waitFor();
+
+      await page.setViewportSize({ width: 390, height: 800 });
+      const text = await page.locator(".ladder td:last-child").first().boundingBox();
+      assert.ok(text.width > 300 && text.x + text.width <= 390, "a phone shows the text of a step");
     },
   ));
 
