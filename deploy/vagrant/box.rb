@@ -1,5 +1,5 @@
 # box: chooses the box of a virtual machine. Unless the user names one, the first `vagrant up` makes it from Debian's disk image,
-# so no registry is needed (docs/development/adr/0024).
+# so no registry is needed (docs/development/adr/0018).
 
 require_relative "box/host"
 require_relative "remedies"

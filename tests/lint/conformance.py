@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""conformance.py [--write] ROOT: generates docs/development/conformance.md from the checklist and the `conforms:` marks of the tests.
+"""conformance.py [--print] ROOT: every row of the checklist on redundancy has a test with a `conforms:` mark.
 
 A comment `conforms: 5, 23` on the line above a test declares that it covers these rows of the checklist (conformance.txt):
 
@@ -9,7 +9,7 @@ A comment `conforms: 5, 23` on the line above a test declares that it covers the
     /* conforms: 17 */                                  # conforms: 5
     {"REG-4", "…", …},       (cluster/judge/check)            - {id: S1-PHONES, …   (deploy/scenarios)
 
-With --write the page is written; otherwise it is compared. Each row needs a test or a stated exception:
+--print lists the rows with their tests, in Markdown. Each row needs a test or a stated exception:
 a "simplified" row has both, a "left out" row has no test, and both kinds name an ADR.
 """
 import os
@@ -19,7 +19,6 @@ import sys
 from lint import Findings, files
 
 ROWS = "tests/lint/conformance.txt"
-PAGE = "docs/development/conformance.md"
 TAG = re.compile(r"^\s*(?:/\*|#)\s*conforms:\s*([0-9, ]+?)\s*(?:\*/)?\s*$")
 SUBJECTS = [  # what may follow a mark: the files, the pattern of the line, and the format of its name on the page
     (re.compile(r"^tests/unit/[\w/]+/test_\w+\.c$"), re.compile(r"^TEST(?:_WITH)?\(\s*(test_\w+__\w+)"), "`{}`"),
@@ -31,8 +30,7 @@ HEAD = """# Conformance
 
 Each row is a statement about redundancy, nearly all from Cisco's design guide, with the tests that show it in rehome, or why it is left out.
 Unless it says otherwise, a row assumes a backup for what fails, and nodes that keep their quorum.
-`tests/lint/conformance.py --write .` generates this page from `tests/lint/conformance.txt` and the tests, and a lint
-keeps it current. A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in all runs or those of its scenario, on
+A name in `code` is a unit test; a check (`rehome explain S1-PHONES`) is judged in all runs or those of its scenario, on
 real processes and in the simulation; the others are files of `tests/command`.
 
 | # | behaviour | shown by |
@@ -102,27 +100,20 @@ def make_page(root, rows, shown, found):
             found.add(ROWS, at, f"row {number} is left out, and shown by {shown[number][0]}")
         if not left_out and not shown[number]:
             found.add(ROWS, at, f"nothing shows row {number}: {behaviour}")
-        cells = [f"**{how.split(':')[0]}:**{how.split(':', 1)[1]} ([ADR {adr}](adr/{file}))"] if how else []
+        cells = [f"**{how.split(':')[0]}:**{how.split(':', 1)[1]} (ADR {adr})"] if how else []
         text += f"| {number} | {behaviour} | {'<br>'.join(cells + shown[number])} |\n"
     return text
 
 
 def main():
-    write = "--write" in sys.argv
-    root = [word for word in sys.argv[1:] if word != "--write"][0]
+    root = [word for word in sys.argv[1:] if word != "--print"][0]
     found = Findings()
     rows = read_rows(root, found)
     shown = read_tags(root, rows, found)
     found.seen = len(rows)
     text = make_page(root, rows, shown, found)
-    path = os.path.join(root, PAGE)
-    if write:
-        with open(path, "w", encoding="utf-8") as page:
-            page.write(text)
-    elif rows:
-        committed = open(path, encoding="utf-8").read() if os.path.exists(path) else ""
-        if committed != text:
-            found.add(PAGE, 0, "is not what the tests say: run tests/lint/conformance.py --write .")
+    if "--print" in sys.argv:
+        print(text)
     found.end("rows of the checklist")
 
 

@@ -1,3 +1,5 @@
+/* The names in /run/netns have the cluster's name and a hash of its folder, so the folder finds
+ * them after an interrupted `up`, and so do `ip netns` and `ss -N`. */
 #include "cluster/lab/host/backend.h"
 
 #include "cluster/lab/fault/network.h"

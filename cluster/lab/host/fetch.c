@@ -1,3 +1,5 @@
+/* The position is saved after the lines, so an interrupted fetch is truncated and repeated. A file
+ * is synced on its machine first, because after a power cut it continues from its end on disk. */
 #include "cluster/lab/host/fetch.h"
 
 #include "cluster/judge/recording/runfile.h"

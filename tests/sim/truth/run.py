@@ -3,6 +3,10 @@
 
 It plays in virtual time with the build `rehome-probed`, which makes probe calls. It also falsifies each figure of one run, to prove
 that the comparison notices.
+
+In that build, every phone without an agent dials every 0.4 s from the first fault on, and every agent asks to be logged in. The probes
+and the fleet's call log bound the outages and the counts of calls. SQL on the run's file counts most other numbers again. A sentence or
+number that the test does not know fails it.
 """
 import copy
 import json
