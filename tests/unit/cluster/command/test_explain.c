@@ -74,6 +74,33 @@ TEST(test_explain__every_word_of_the_glossary_is_known)
     }
 }
 
+static bool mentions(const char *word, const char *other)
+{
+    uint32_t n = explain_find(word, found, &near);
+    for (uint32_t i = 0; i < n; i++) {
+        if (strstr(found[i].text, other) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+TEST(test_explain__the_words_of_the_field_lead_to_ours)
+{
+    static const char *const pairs[][2] = {
+        {"failover", "re-home"},        {"registration", "registry"}, {"learner", "standby"},
+        {"non-voter", "standby"},       {"no-op", "barrier"},         {"split brain", "islands"},
+        {"AppendEntries", "heartbeat"}, {"linearizable", "REG-3"},    {"invariant", "check"},
+        {"nemesis", "scenario"},        {"calm period", "degraded"},  {"state machine", "registry"},
+    };
+
+    for (size_t i = 0; i < sizeof pairs / sizeof pairs[0]; i++) {
+        if (!mentions(pairs[i][0], pairs[i][1]) || !explained(pairs[i][1], NULL, NULL)) {
+            fail_msg("%s does not lead to %s", pairs[i][0], pairs[i][1]);
+        }
+    }
+}
+
 TEST(test_explain__every_column_is_known)
 {
     for (unsigned c = COLUMN_END + 1; c < COLUMN_COUNT; c++) {
