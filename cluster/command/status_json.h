@@ -10,7 +10,7 @@ json_t *status_json_pg(const struct view *s, const struct topology_proc *t,
                        const struct cluster_status_proc *p);
 /* The processes that ended without a listed fault. */
 json_t *status_json_gone(const struct view *s, const struct faults *faults);
-/* As ended_disks_json; empty for a recorded run. */
+/* As unexpected_exits_disks_json; empty for a recorded run. */
 json_t *status_json_dead_disks(const struct view *s);
 
 #endif

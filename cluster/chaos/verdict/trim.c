@@ -136,7 +136,7 @@ static bool enter_life(struct step *s)
     return t->earlier_lives;
 }
 
-/* Move the next line into the part. Before the cut, its event may have to be carried. */
+/* Move the next line into the piece. Before the cut, its event may have to be carried. */
 static enum err take(struct step *s, const struct trim_reader_line *line, bool before_cut)
 {
     struct trimmed *t = s->t;
@@ -190,7 +190,7 @@ static enum err read_to_cut(struct step *s, int64_t latest_us)
     return ERR_OK;
 }
 
-/* Read on as far again as the part is long, so that the judges see its calls end. */
+/* Read on as far again as the piece is long, so that the judges see its calls end. */
 static enum err read_ahead(struct step *s, int64_t from_us)
 {
     const struct trim_reader_line *line = NULL;

@@ -39,7 +39,7 @@ static json_t *timings_json(const struct timings *t)
 }
 
 struct leg_reader {
-    const struct run_outline *survey;
+    const struct run_outline *whole;
     struct run_figures *figures;
 };
 
@@ -47,7 +47,7 @@ static void take_leg(void *leg_reader, int64_t id, struct history_leg *leg)
 {
     const struct leg_reader *r = leg_reader;
     (void)id;
-    if (leg->begin_us >= r->survey->from_us && load_cut_leg(leg, r->survey->until_us)) {
+    if (leg->begin_us >= r->whole->from_us && load_cut_leg(leg, r->whole->until_us)) {
         run_figures_take_leg(r->figures, leg);
     }
 }
@@ -65,7 +65,7 @@ static int64_t illegal_read(const struct pieces *p)
 /* Judge all pieces, and keep of each what the figures and the report need. */
 static enum err take_pieces(struct judged *j, struct pieces *p)
 {
-    const struct run_outline *s = p->survey;
+    const struct run_outline *s = p->whole;
     run_figures_init(&j->figures, &s->outline.history);
 
     while (pieces_remain(p)) {
@@ -316,7 +316,7 @@ const struct check_result *judged_records_flaw(const struct judged *j)
     return blind;
 }
 
-/* What TCD-1 observed in the trimmed part, if it gave this verdict; else NULL. */
+/* What TCD-1 observed in the trimmed pieces, if it gave this verdict; else NULL. */
 static const char *before_trim(const struct load *run, enum verdict verdict)
 {
     for (size_t i = 0; run->trimmed != NULL && i < run->trimmed->findings_n; i++) {

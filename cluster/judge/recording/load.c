@@ -149,7 +149,7 @@ void load_cut(struct load *l, int64_t at_us)
 
 /* -- A piece. -- */
 
-/* Replace the events before the cut by those that are carried. */
+/* Free the memory of the piece before: of the events before the cut, keep only the carried ones. */
 static void carry_events(struct load *l, int64_t cut_us)
 {
     struct history *h = &l->history;
@@ -160,7 +160,7 @@ static void carry_events(struct load *l, int64_t cut_us)
     h->events_n -= before - carried;
 }
 
-/* Such a fault is dated back from its effect, perhaps to before the start of the run. */
+/* An inferred fault is dated back from its effect, perhaps to before the start of the run. */
 static bool is_inferred(const struct event *e)
 {
     return event_is_fault(e) && event_fault_is_outside(e);

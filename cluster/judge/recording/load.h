@@ -22,21 +22,23 @@ struct load {
 /* Errors   ERR_IO; nothing is kept then. */
 MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *topology,
                              struct load *ret_load);
-/* Load a part of a run, with its events up to `end_us`. `piece` is all zero for the first part, and
- * then holds the part before; neither the cut nor the end may go back. It has no clocks and no
- * trim (survey_hand_over). Free it with load_free, also after an error. Errors as load_run. */
-MUST_CHECK enum err load_piece(struct run_outline *survey, const struct history_part *part,
+/* Load the next piece of a run (docs/development/long-runs.md). `part` says what it is judged for,
+ * and its events end at `end_us`. `piece` is all zero at first, and then holds the piece before;
+ * neither the cut nor the end may go back. It lacks the clocks and the trim until
+ * run_outline_hand_over. Free it with load_free, also after an error. Errors as load_run. */
+MUST_CHECK enum err load_piece(struct run_outline *whole, const struct history_part *part,
                                int64_t end_us, struct load *piece);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
  * shows only its last life.
  * Errors   ERR_IO */
 MUST_CHECK enum err load_begin_at(struct runfile *runfile, int64_t from_us);
-/* Make later loads of this run file end at a moment (load_cut).
+/* Make later loads of this run file end at a moment (load_cut). Without an end, the checks would
+ * take a shutdown for a failure, or read events that only some processes have flushed.
  * Errors   ERR_IO */
 MUST_CHECK enum err load_end_at(struct runfile *runfile, int64_t until_us);
 /* Make later loads judge only what happened before a moment; later events explain it. */
 MUST_CHECK enum err load_part_until(struct runfile *runfile, int64_t until_us);
-/* Cut the run off at a moment: later events, legs and rows are gone, legs that were up then are
+/* End the run at a moment: later events, legs and rows are gone, legs that were up then are
  * open. */
 void load_cut(struct load *load, int64_t at_us);
 /* The same for one leg. Returns whether it had begun. */

@@ -38,7 +38,7 @@ static int64_t long_call_us(const struct run_outline *s)
  * count. */
 static struct run_outline_span calls_around(const struct piece_plan *p, int64_t at_us)
 {
-    const struct run_outline *s = p->survey;
+    const struct run_outline *s = p->whole;
     const int64_t least_us = min(at_us - p->reach_us, run_outline_step(s, at_us, -REACH_EVENTS));
     const int64_t most_us = max(at_us + p->reach_us, run_outline_step(s, at_us, REACH_EVENTS));
     int64_t begin_us = at_us;
@@ -66,7 +66,7 @@ static struct run_outline_span calls_around(const struct piece_plan *p, int64_t 
 /* Set the end of the piece that is judged from `from_us` on. */
 static void plan_end(struct piece_plan *p, int64_t from_us)
 {
-    const struct run_outline *s = p->survey;
+    const struct run_outline *s = p->whole;
     const struct history *run = &s->outline.history;
     const struct history_part *all = &s->blank.part;
     const int64_t until_us = min(run_outline_step(s, from_us, p->events), p->whole_from_us);
@@ -97,8 +97,8 @@ static void plan_end(struct piece_plan *p, int64_t from_us)
 /* The time stays linear only if the overlap is no larger than the piece. */
 static int64_t usual_events(const struct piece_plan *p)
 {
-    const struct history *run = &p->survey->outline.history;
-    const int64_t all = (int64_t)run_outline_events_most(p->survey, INT64_MIN, INT64_MAX);
+    const struct history *run = &p->whole->outline.history;
+    const int64_t all = (int64_t)run_outline_events_most(p->whole, INT64_MIN, INT64_MAX);
     const int64_t overlaps = (run->end_us - run->begin_us) / (p->reach_us + p->margin_us);
     return max((int64_t)USUAL_EVENTS, all / max(overlaps, INT64_C(1)));
 }
@@ -109,7 +109,7 @@ void piece_plan_init(struct piece_plan *p, const struct run_outline *s, int64_t 
     const int64_t begin_us = s->outline.history.begin_us;
     *p = (struct piece_plan){.part = s->blank.part,
                              .end_us = begin_us,
-                             .survey = s,
+                             .whole = s,
                              .whole_from_us = whole_from_us,
                              .margin_us = trimmed_findings_margin_us(s->blank.topology),
                              .next_cut_us = s->blank.part.cut_us};

@@ -1,4 +1,4 @@
-/* piece_plan: where a long run is cut into the pieces that are judged one after the other.
+/* piece_plan: where a long run is divided into the pieces that are judged one after the other.
  *
  *     cut         from                    until          end
  *      |-----------|=======================|--------------|
@@ -20,14 +20,14 @@ struct piece_plan {
     bool last;
 
     /* The remaining fields are private. */
-    const struct run_outline *survey;
+    const struct run_outline *whole;
     int64_t events, whole_from_us;
     int64_t margin_us, reach_us;
     int64_t until_us, next_cut_us; /* as in `part`, but regardless of what a trim has limited */
 };
 
-/* Plan the first piece. What follows `whole_from_us` stays in one piece. The survey is borrowed. */
-void piece_plan_init(struct piece_plan *plan, const struct run_outline *survey, int64_t events,
+/* Plan the first piece. What follows `whole_from_us` stays in one piece. `whole` is borrowed. */
+void piece_plan_init(struct piece_plan *plan, const struct run_outline *whole, int64_t events,
                      int64_t whole_from_us);
 /* Plan the piece after one that is not the last. */
 void piece_plan_next(struct piece_plan *plan);

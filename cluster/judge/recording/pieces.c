@@ -9,12 +9,12 @@
 enum err pieces_new(struct runfile *runfile, const struct topology *topology, int64_t events,
                     int64_t whole_from_us, struct pieces **ret)
 {
-    struct run_outline *survey = NULL;
-    TRY(run_outline_new(runfile, topology, &survey));
+    struct run_outline *whole = NULL;
+    TRY(run_outline_new(runfile, topology, &whole));
 
     *ret = memory_new(1, sizeof **ret);
-    (*ret)->survey = survey;
-    piece_plan_init(&(*ret)->plan, survey, events, whole_from_us);
+    (*ret)->whole = whole;
+    piece_plan_init(&(*ret)->plan, whole, events, whole_from_us);
     return ERR_OK;
 }
 
@@ -22,7 +22,7 @@ void pieces_free(struct pieces **pieces)
 {
     ledger_free(&(*pieces)->ledger);
     load_free(&(*pieces)->piece);
-    run_outline_free(&(*pieces)->survey);
+    run_outline_free(&(*pieces)->whole);
     free(*pieces);
     *pieces = NULL;
 }
@@ -33,11 +33,11 @@ bool pieces_remain(const struct pieces *p)
 }
 
 /* A judge counts within its piece, and gives times from the start of that. Gaps in the recording
- * are counted by the survey, so each piece reports all of them. */
+ * are counted in the outline, so each piece reports all of them. */
 static void add_findings(struct pieces *p)
 {
     const struct history *h = &p->piece.history;
-    const int64_t zero_us = p->survey->outline.history.begin_us;
+    const int64_t zero_us = p->whole->outline.history.begin_us;
     char where[96];
     snprintf(where, sizeof where, "in the piece from %.3f s to %.3f s",
              (double)(h->begin_us - zero_us) / 1e6, (double)(h->end_us - zero_us) / 1e6);
@@ -60,7 +60,7 @@ static void add_findings(struct pieces *p)
  * down to a standstill, which only its piece shows. */
 static void report_ledger(const struct pieces *p, struct check_result *r)
 {
-    struct history run = p->survey->outline.history;
+    struct history run = p->whole->outline.history;
     struct check_result whole = *r;
     run.ledger = &p->sum;
     whole.cases = (struct cases){0};
@@ -94,10 +94,10 @@ enum err pieces_judge(struct pieces *p)
         piece_plan_next(&p->plan);
     }
     ledger_free(&p->ledger);
-    TRY(load_piece(p->survey, &p->plan.part, p->plan.end_us, &p->piece));
+    TRY(load_piece(p->whole, &p->plan.part, p->plan.end_us, &p->piece));
 
     ledger_make(h, &p->ledger);
-    ledger_add(&p->survey->outline.history, &p->sum, &p->ledger);
+    ledger_add(&p->whole->outline.history, &p->sum, &p->ledger);
     h->ledger = &p->ledger;
     p->results_n = check_part(h, p->results);
     if (p->n == 1 && p->plan.last) {
@@ -113,10 +113,10 @@ enum err pieces_judge(struct pieces *p)
 
 void pieces_hand_over(struct pieces *p, struct load *ret_run)
 {
-    struct load *run = &p->survey->outline;
+    struct load *run = &p->whole->outline;
     if (p->n == 1) {
         run = &p->piece;
-        run_outline_hand_over(p->survey, run);
+        run_outline_hand_over(p->whole, run);
     }
 
     *ret_run = *run;

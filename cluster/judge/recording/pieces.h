@@ -1,5 +1,5 @@
-/* pieces: judges a run by the invariants with only a piece of it in memory (ADR 0038). A short run
- * is one piece. */
+/* pieces: judges a run by the invariants with only a piece of it in memory
+ * (docs/development/long-runs.md). A short run is one piece. */
 #ifndef CLUSTER_JUDGE_RECORDING_PIECES_H
 #define CLUSTER_JUDGE_RECORDING_PIECES_H
 
@@ -7,7 +7,7 @@
 #include "cluster/judge/recording/piece_plan.h"
 
 struct pieces {
-    struct run_outline *survey;
+    struct run_outline *whole;
     struct piece_plan plan;
     size_t n;          /* how many were judged */
     struct load piece; /* the one that was judged last; its history has its ledger */

@@ -20,17 +20,17 @@ struct written {
 };
 
 struct row_times {
-    const struct run_outline *survey;
+    const struct run_outline *whole;
     struct written *written;
     size_t written_n, capacity;
     struct sorted_keys recovery_keys, calls; /* what the loggers reported as stored */
     struct stepped clocks[PROCS_MAX + 2];    /* by proc.v; the last is the guest's */
 };
 
-struct row_times *row_times_new(const struct run_outline *survey)
+struct row_times *row_times_new(const struct run_outline *whole)
 {
     struct row_times *t = memory_new(1, sizeof *t);
-    t->survey = survey;
+    t->whole = whole;
     t->written = memory_grow(NULL, 0, &t->capacity, sizeof t->written[0]);
     return t;
 }
@@ -98,7 +98,7 @@ static const struct written *find_written(const struct row_times *t, const struc
 
     const struct written *best = NULL;
     for (; found < t->written + t->written_n && found->key == row->key; found++) {
-        const struct topology_proc *p = topology_proc_of(t->survey->blank.topology, found->side);
+        const struct topology_proc *p = topology_proc_of(t->whole->blank.topology, found->side);
         if (p != NULL && p->pair == row->pair &&
             (best == NULL ||
              llabs(found->wall_us - row->at_us) < llabs(best->wall_us - row->at_us))) {
@@ -114,8 +114,8 @@ bool row_times_is_named(const struct row_times *t, const struct history_row *row
            sorted_keys_have(&t->calls, (int64_t)row->call.v);
 }
 
-/* Whether the row is a further record of a call of this part, and arrived during it without an
- * event. RecoveryKeys rise in the order of arrival, so no other part will judge that row. */
+/* Whether the row is a further record of a call of this piece, and arrived during it without an
+ * event. RecoveryKeys rise in the order of arrival, so no other piece will judge that row. */
 static bool is_unreported(const struct row_times *t, const struct history_row *row)
 {
     const struct sorted_keys *keys = &t->recovery_keys;
@@ -124,7 +124,7 @@ static bool is_unreported(const struct row_times *t, const struct history_row *r
         return false;
     }
 
-    const bool after_cut = t->survey->blank.part.cut_us == 0 || row->recovery_key > keys->at[0];
+    const bool after_cut = t->whole->blank.part.cut_us == 0 || row->recovery_key > keys->at[0];
     return after_cut && row->recovery_key < keys->at[keys->n - 1];
 }
 
@@ -143,7 +143,7 @@ static int64_t dated_at(const struct written *w, int64_t wall_us)
 /* The row's TCD_WRITTEN event has a time on both clocks, so it gives the best conversion. */
 int64_t row_times_moment(const struct row_times *t, const struct history_row *row)
 {
-    const struct run_outline *s = t->survey;
+    const struct run_outline *s = t->whole;
     const struct history *h = &s->blank;
     const bool has_clock = s->outline.clocks.here.offset_us != 0;
     const struct written *w = has_clock ? find_written(t, row) : NULL;
@@ -159,7 +159,8 @@ int64_t row_times_moment(const struct row_times *t, const struct history_row *ro
         return w->at_us == LIFE_CLOCKS_BEFORE ? LIFE_CLOCKS_BEFORE : dated_at(w, wall_us);
     }
     if ((h->part.cut_us != 0 || h->part.until_us != 0) && !is_unreported(t, row)) {
-        /* it is of another part, though a skewed clock may date it in this */
+        /* No event of this piece wrote the row, so another piece judges it. The row's own time
+         * cannot decide that, because the PG's clock may have been wrong. */
         return LIFE_CLOCKS_BEFORE;
     }
     return wall_to_monotonic(&s->outline.wall, wall_us);

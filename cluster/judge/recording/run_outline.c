@@ -11,8 +11,8 @@
 
 #define MARK_EVENTS 64 /* between two marks */
 
-/* What is needed only while the survey is made. */
-struct surveyor {
+/* What is needed only while the outline is made. */
+struct outliner {
     struct run_outline *s;
     struct row_times *row_times;
     struct proc_id wall_source; /* the fleet that logged first */
@@ -42,7 +42,7 @@ static void date_power_cuts(struct run_outline *s)
 
 /* Map the run's clock to the wall clock, from the events of one fleet; from all events if no fleet
  * logged any. */
-static void note_wall(struct surveyor *v, const struct event *e)
+static void note_wall(struct outliner *v, const struct event *e)
 {
     struct wall *wall = &v->s->outline.wall;
     if (!proc_id_some(v->wall_source) && history_kind(&v->s->blank, e->proc) == PROC_FLEET) {
@@ -81,7 +81,7 @@ static bool is_of_outline(const struct event *e)
     }
 }
 
-static void add_to_outline(struct surveyor *v, const struct event *e)
+static void add_to_outline(struct outliner *v, const struct event *e)
 {
     struct load *l = &v->s->outline;
     l->events = memory_grow(l->events, l->history.events_n, &v->outline_room, sizeof *e);
@@ -89,7 +89,7 @@ static void add_to_outline(struct surveyor *v, const struct event *e)
 }
 
 /* Take an event within the limits of the run. */
-static void note_event(struct surveyor *v, const struct event *e)
+static void note_event(struct outliner *v, const struct event *e)
 {
     struct run_outline *s = v->s;
     v->last = *e;
@@ -105,7 +105,7 @@ static void note_event(struct surveyor *v, const struct event *e)
 
 /* Add fault events for failures that rehome did not inject, so that the judges treat them as
  * faults. */
-static void add_outside(struct surveyor *v, struct external_faults **outside)
+static void add_outside(struct outliner *v, struct external_faults **outside)
 {
     struct run_outline *s = v->s;
     struct event *found = NULL;
@@ -121,7 +121,7 @@ static void add_outside(struct surveyor *v, struct external_faults **outside)
     free(found);
 }
 
-static enum err survey_events(struct surveyor *v)
+static enum err outline_events(struct outliner *v)
 {
     struct run_outline *s = v->s;
     struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
@@ -152,7 +152,7 @@ static enum err survey_events(struct surveyor *v)
 
 /* Count the lines missing from the call logs. Each incarnation of a fleet numbers its lines
  * consecutively. */
-static void note_line(struct surveyor *v, const struct history_leg *leg)
+static void note_line(struct outliner *v, const struct history_leg *leg)
 {
     const struct history *h = &v->s->blank;
     struct device_info info;
@@ -170,9 +170,9 @@ static void note_line(struct surveyor *v, const struct history_leg *leg)
     v->line[fleet] = leg->seq;
 }
 
-static void take_leg(void *surveyor, int64_t id, struct history_leg *leg)
+static void take_leg(void *outliner, int64_t id, struct history_leg *leg)
 {
-    struct surveyor *v = surveyor;
+    struct outliner *v = outliner;
     struct run_outline *s = v->s;
     note_line(v, leg);
 
@@ -184,9 +184,9 @@ static void take_leg(void *surveyor, int64_t id, struct history_leg *leg)
 }
 
 /* Call records are never trimmed, so most may be of earlier lives of the cluster. */
-static void take_row(void *surveyor, int64_t id, struct history_row *row)
+static void take_row(void *outliner, int64_t id, struct history_row *row)
 {
-    struct surveyor *v = surveyor;
+    struct outliner *v = outliner;
     struct run_outline *s = v->s;
     const int64_t at_us = row_times_moment(v->row_times, row);
     if (at_us < s->from_us && !row_times_is_named(v->row_times, row)) {
@@ -201,7 +201,7 @@ static void take_row(void *surveyor, int64_t id, struct history_row *row)
 }
 
 /* The records are judged only if those of every logger that ran were copied. */
-static enum err survey_rows(struct surveyor *v, int64_t copied)
+static enum err outline_rows(struct outliner *v, int64_t copied)
 {
     struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
@@ -264,7 +264,7 @@ static void prepare_outline(struct run_outline *s)
     history_prepare(&l->history);
 }
 
-static enum err survey_all(struct surveyor *v, struct runfile *r)
+static enum err outline_all(struct outliner *v, struct runfile *r)
 {
     struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
@@ -275,11 +275,11 @@ static enum err survey_all(struct surveyor *v, struct runfile *r)
     if (s->outline.clocks.n > 0) {
         date_power_cuts(s);
     }
-    TRY(survey_events(v));
+    TRY(outline_events(v));
 
     TRY(run_tables_legs(s->db, t, &s->lives, NULL, take_leg, v));
     s->blank.lines_gone = (uint32_t)min(v->lines_gone, (uint64_t)UINT32_MAX);
-    TRY(survey_rows(v, runfile_meta_number(r, RUNFILE_META_LOGGERS, INT64_MAX)));
+    TRY(outline_rows(v, runfile_meta_number(r, RUNFILE_META_LOGGERS, INT64_MAX)));
 
     prepare_outline(s);
     return ERR_OK;
@@ -289,14 +289,14 @@ enum err run_outline_new(struct runfile *runfile, const struct topology *topolog
                          struct run_outline **ret)
 {
     sqlite3 *db = runfile_db(runfile);
-    TRY(database_err(sqlite3_exec(db, "SAVEPOINT survey", NULL, NULL, NULL)));
+    TRY(database_err(sqlite3_exec(db, "SAVEPOINT outline", NULL, NULL, NULL)));
 
     struct run_outline *s = memory_new(1, sizeof *s);
     s->db = db;
     s->blank.topology = topology;
 
-    struct surveyor v = {.s = s, .row_times = row_times_new(s)};
-    const enum err err = survey_all(&v, runfile);
+    struct outliner v = {.s = s, .row_times = row_times_new(s)};
+    const enum err err = outline_all(&v, runfile);
     row_times_free(&v.row_times);
     if (err != ERR_OK) {
         run_outline_free(&s);
@@ -306,22 +306,22 @@ enum err run_outline_new(struct runfile *runfile, const struct topology *topolog
     return err;
 }
 
-void run_outline_free(struct run_outline **survey)
+void run_outline_free(struct run_outline **whole)
 {
-    struct run_outline *s = *survey;
+    struct run_outline *s = *whole;
     if (s == NULL) {
         return;
     }
 
     run_events_free(&s->events);
-    sqlite3_exec(s->db, "RELEASE survey", NULL, NULL, NULL);
+    sqlite3_exec(s->db, "RELEASE outline", NULL, NULL, NULL);
     life_clocks_free(&s->lives);
     load_free(&s->outline);
     free(s->legs);
     free(s->rows);
     free(s->marks.at);
     free(s);
-    *survey = NULL;
+    *whole = NULL;
 }
 
 void run_outline_hand_over(struct run_outline *s, struct load *piece)

@@ -39,7 +39,7 @@ MUST_CHECK enum err run_outline_new(struct runfile *runfile, const struct topolo
                                     struct run_outline **ret);
 /* NULL is fine. */
 void run_outline_free(struct run_outline **s);
-/* Give a piece the clocks and the trim of the run, so that it can outlive the survey. */
+/* Give a piece the clocks and the trim of the run, so that it can outlive the outline. */
 void run_outline_hand_over(struct run_outline *s, struct load *piece);
 
 /* A little more than the number of events in from_us..until_us. */

@@ -315,8 +315,8 @@ static int64_t last_earlier_id(struct runfile *r, const struct trimmed *t)
     return strtoll(rest, NULL, 10);
 }
 
-/* Whether deleting rows leaves what a new reading would give. A new reading is always right, so
- * the answer after an error is no. */
+/* Whether the run file can follow a trim by deleting rows, instead of reading the event files
+ * again. Reading them is always right, so the answer after an error is no. */
 static bool can_keep_rows(struct runfile *r, const struct trimmed *t, const char *procs)
 {
     const char *name = NULL;

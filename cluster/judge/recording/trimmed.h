@@ -1,5 +1,5 @@
-/* trimmed: what stands in for the oldest part of a cluster's event files and call logs, once that
- * is gone (ADR 0038).
+/* trimmed: what stands in for the oldest pieces of a cluster's event files and call logs, once they
+ * are gone (docs/development/long-runs.md). The cut is where the remaining events begin.
  *
  * proc/trimmed.jsonl has one line that describes the cut, and then the carried events
  * (carried_events.h).

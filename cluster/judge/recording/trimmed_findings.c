@@ -25,7 +25,7 @@ static bool delivers(const struct history *h, int64_t at)
     return true;
 }
 
-/* Whether the part's call records have had a chance to leave their outboxes. */
+/* Whether the piece's call records have had a chance to leave their outboxes. */
 static bool were_delivered(const struct history *h)
 {
     const int64_t due_us = h->part.until_us + h->topology->timers.live_bound.us;
@@ -37,10 +37,10 @@ static bool were_delivered(const struct history *h)
     return false;
 }
 
-/* Why the result cannot stand although the part has call records; NULL if it can. */
+/* Why the result cannot stand although the piece has call records; NULL if it can. */
 static const char *doubt_of(const struct pieces *p, const struct check_result *r)
 {
-    const struct history *h = &p->survey->outline.history;
+    const struct history *h = &p->whole->outline.history;
     const bool ledger = strcmp(r->id, "TCD-1") == 0;
     const bool loggers = strcmp(r->id, "TCD-3") == 0;
     if ((!ledger && !loggers) || r->verdict == VERDICT_DOES_NOT_APPLY) {

@@ -1,4 +1,4 @@
-/* trimmed_findings: judges the part of a run that is about to be trimmed, and keeps what the
+/* trimmed_findings: judges the piece of a run that is about to be trimmed, and keeps what the
  * verdict of the run must not forget. */
 #ifndef CLUSTER_JUDGE_RECORDING_TRIMMED_FINDINGS_H
 #define CLUSTER_JUDGE_RECORDING_TRIMMED_FINDINGS_H
@@ -6,7 +6,7 @@
 #include "cluster/judge/recording/trimmed.h"
 
 /* How far the judges look back for a cause, and ahead for an effect. So they resume this long after
- * a cut, and need this much more after the end of a part. */
+ * a cut, and need this much more after the end of a piece. */
 int64_t trimmed_findings_margin_us(const struct topology *t);
 
 /* Judge the run file, which load_part_until has limited, and add to the findings of `next`

@@ -38,7 +38,7 @@ bool user_program_ended(struct user_program *p);
 bool user_program_unstarted(struct user_program *p);
 /* Begin to stop it, and return at once. */
 void user_program_stop(struct user_program *p);
-/* Stop it, wait for that, and free it. Returns a new reference, as recording/programs.h describes
+/* Stop it, wait for that, and free it. Returns a new reference, as run_programs.h describes
  * one program. */
 json_t *user_program_finish(struct user_program **p);
 

@@ -1,10 +1,10 @@
 /* stored_state: lets a cluster that is down follow an edit of its topology
  * (docs/reference/running.md).
  *
- *     kept_raft, kept_records   read the state, and refuse what cannot be carried over
- *     kept_commit               replaces the topology and the state that depends on it, as one step
- *     kept_changes              says what has changed
- *     kept_undo                 saves what it takes to go back
+ *     stored_raft, stored_records   read the state, and refuse what cannot be carried over
+ *     stored_commit                 replaces the topology and what depends on it, as one step
+ *     stored_changes                says what has changed
+ *     stored_undo                   saves what it takes to go back
  *
  * The caller holds the lock of `up`. */
 #ifndef CLUSTER_LAB_STATE_STORED_STATE_H

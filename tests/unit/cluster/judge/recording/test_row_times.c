@@ -8,12 +8,12 @@
 /* The clock of pgb steps at 100 s, and at 102 s it writes a row that it dated at `dated_us`. */
 static int64_t moment_of(int64_t dated_us, int64_t step_us)
 {
-    static struct run_outline survey;
+    static struct run_outline whole;
     good_run_make();
-    survey.blank.topology = &good_topology;
-    survey.outline.clocks.here.offset_us = GOOD_WALL;
+    whole.blank.topology = &good_topology;
+    whole.outline.clocks.here.offset_us = GOOD_WALL;
 
-    struct row_times *times = row_times_new(&survey);
+    struct row_times *times = row_times_new(&whole);
     for (int64_t at_us = 98 * S; at_us <= 102 * S; at_us += 2 * S) {
         const struct event e = {.kind = at_us == 102 * S ? EVENT_TCD_WRITTEN : EVENT_LEG_TRACKED,
                                 .proc = GOOD_PGB,
