@@ -99,12 +99,10 @@ def markdown(table: Table) -> str:
     columns = ["row", "what fails", "published outcome", "source"]
     differing = [[*facts(row), test(row), row.differs] for row in table.rows if row.differs]
     missing = [[*facts(row), row.cannot] for row in table.rows if row.cannot]
-    agreeing = [[*facts(row), test(row)] for row in table.rows if row.mark == "agrees"]
     return (
         f"\n{score(table)}\n"
         + section("Where rehome differs", [*columns, "design and loss", "in rehome"], differing)
         + section("What cannot be expressed", [*columns, "why"], missing)
-        + section("Where rehome agrees", [*columns, "design and loss"], agreeing)
         + section("Sources", ["short", "document"], [list(source) for source in table.sources.items()])
         + "\n"
     )
