@@ -2,7 +2,8 @@
 """Plays the last release's scenarios, lessons and experiments in virtual time: as they were, and with each optional field added.
 
 Users keep such files. One that was not changed must keep its exit code. A variant must pass, unless it did not pass in that release
-either. variants.tar.xz has the files, and variants.txt the cases that did not pass. $REHOME is the command to run."""
+either. variants.tar.xz has the files, and variants.txt the cases that did not pass. $REHOME is the command to run.
+The test also fails if a scenario has a field that it does not know."""
 import argparse
 import functools
 import os

@@ -5,6 +5,9 @@ A single fault fails if the verdict is no pass, if calls pause for more than 10 
 in the last three fifths of the fault. Packet loss, and a cut between two nodes that share the devices, have wider limits.
 Two faults may leave nothing that could serve, so only the verdict judges them.
 
+A fault lasts 50 s, and is played with each leader. Each link is cut, both ways and one way, and each server that has a backup gets the
+faults of its process, network and disk. docs/reference/outages.md says why the wider limits are needed.
+
     tests/sim/lasting/run.py '^3-refuse pub leads: partition' --verbose
 """
 import argparse

@@ -1,7 +1,21 @@
 #!/usr/bin/env python3
-"""Types random sequences of commands on real processes, and checks what must hold in every one (docs/development/testing.md).
+"""Types random sequences of commands on real processes, and checks what must hold in every one.
 
 Prints a line for each sequence, a script that repeats each failed one, and `N passed, M failed, K skipped`."""
+# The simulation never runs the command, so this does. A seed picks a site and a backend, and draws one or two panics: chores, faults
+# that pile up, and starts in any order. Some commands get Ctrl-C or SIGKILL. At most one folder is deleted, or put back from an
+# earlier start. A seed fixes the steps but not their timing. What must hold (planted.py shows that each property can fail):
+#
+# - No acknowledged write is lost, and no record that another disk held.
+# - After `heal` and `start`, the cluster is healthy with its members. No fault is left, and nothing that a scenario wrote.
+# - A command that fails has changed nothing, or says what it changed. None hangs or exits with 70.
+# - A mended run does not fail, except for records that only the lost disk held. An outage that is left in place does not pass, and
+#   fails only LIVE-1.
+#
+# With --hosts, which needs root, a sequence runs on ssh hosts that also go off, come back, reboot, or lose only ssh. After each step,
+# every host that answers has the rules of the listed faults, and after `down --destroy` each is as it was. No folder is lost there.
+#
+# A new kind of step is a class in steps.py and a method in draw.py. It changes what the seeds draw, so choose those of ./check anew.
 import argparse
 import os
 import shutil

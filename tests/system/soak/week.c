@@ -1,7 +1,16 @@
 /* week TOPOLOGY HOURS SEED: one cluster in virtual time, with calls all the time and a round of
  * chaos at each full hour. Each hour is judged and then trimmed, as the disk budget does it
- * (ADR 0038). docs/development/testing.md has the rules. Exits with 1 at the first thing that is
- * wrong. */
+ * (ADR 0038). The faults of the second half end no process. An hour that does not pass is kept as a
+ * run. It exits with 1 at the first thing that is wrong, which includes:
+ *
+ * - The heap's lowest value rises by 512 kB from the third quarter to the last. The history and the
+ *   call records do not count.
+ * - Calls, legs, queues or outboxes are not empty after a round, or the slots in use keep rising.
+ * - A call has the wrong day, or repeats a key.
+ * - A limit was not passed. Every six hours, eight counters are set to just below their wrap, and
+ *   the clocks begin shortly before 32 bits of milliseconds wrap.
+ *
+ * The site is small and has the profile `slow`, because heartbeats take most of the time. */
 #include "tests/system/soak/week.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
