@@ -1,3 +1,6 @@
+/* With two voters, one lost disk is enough to get here, and must still lose nothing. So the members
+ * come from a node that kept its log, because an empty one knows only the topology's. And an empty
+ * node votes only for survivors, because a node that was removed while down still campaigns. */
 #include "cluster/lab/host/disk_quorum.h"
 
 #include "node/base/design.h"
