@@ -170,12 +170,10 @@ static int by_start(const void *a, const void *b)
 /* Returns them in order of start. The last is the end of the history. */
 static struct unrests find_unrests(const struct history *h)
 {
-    size_t most = 2 * (size_t)h->outages_n + 1;
-    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        most += is_unrest(h, e);
-    }
+    /* Counting them first would take longer, and the unused pages are never touched. */
+    const size_t most = 2 * (size_t)h->outages_n + 1 + h->events_n;
+    struct unrests all = {.at = memory_bytes(most * sizeof *all.at)};
 
-    struct unrests all = {.at = memory_new(most, sizeof *all.at)};
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         /* A process that is unplugged keeps logging, and disturbs nobody. */
         if (is_unrest(h, e) && history_up(h, e->proc, SERVICE_NONE, e->at.us)) {

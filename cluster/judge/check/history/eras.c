@@ -18,8 +18,11 @@ bool eras_take(int64_t *term, const struct event *e)
 
 const struct event *eras_next(const struct history *h, const struct event *last)
 {
-    int64_t term = last != NULL ? event_raft_era_term(last) : 0;
+    if (h->index.lacks_eras) {
+        return NULL;
+    }
 
+    int64_t term = last != NULL ? event_raft_era_term(last) : 0;
     for (size_t i = last != NULL ? (size_t)(last - h->events) + 1 : 0; i < h->events_n; i++) {
         if (eras_take(&term, &h->events[i])) {
             return &h->events[i];

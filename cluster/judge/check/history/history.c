@@ -42,8 +42,22 @@ int64_t history_clock_error_us(const struct history *h, struct proc_id proc, int
     return h->clock_error_us[proc.v] + margin_drift_us(at - measured_us);
 }
 
+static bool has_one_clock(const struct history *h)
+{
+    for (uint32_t v = 0; v <= PROCS_MAX; v++) {
+        if (h->clock_error_us[v] != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
 int64_t history_clock_margin_us(const struct history *h)
 {
+    if (has_one_clock(h)) {
+        return 0;
+    }
+
     int64_t margin_us = 0;
     for (size_t i = history_from(h, h->begin_us); i < h->events_n; i++) {
         const struct event *e = &h->events[i];

@@ -75,6 +75,11 @@ void history_index_make(struct history *h)
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         key_index_make(all[i].list, all[i].n, all[i].key, all[i].index);
     }
+
+    h->index.lacks_eras = true;
+    for (size_t i = 0; i < h->events_n && h->index.lacks_eras; i++) {
+        h->index.lacks_eras = h->events[i].kind != EVENT_RAFT_ERA;
+    }
 }
 
 static uint32_t first_fault(const struct history *h, bool outside)

@@ -29,6 +29,7 @@ struct history_index {
     struct key_index rows_by_call;
     struct intervals outages_last;
     uint32_t first_fault; /* history_fault_index */
+    bool lacks_eras;      /* no event is a RAFT_ERA, as in most runs */
     uint32_t pairs_n;
     struct history_pair pairs[PROCS_MAX];
 };

@@ -26,10 +26,13 @@ void key_index_make(const void *list, size_t n, key_index_key *key, struct key_i
     size_t rows = (size_t)1 << p->rows_2;
     p->ends = memory_new(rows + 1, sizeof p->ends[0]);
 
-    /* A counting sort: count the items of each row, then sum the counts up. */
+    /* A counting sort: count the items of each row, then sum the counts up. The list is read only
+     * once, because it is larger than the cache. */
+    uint32_t *places = memory_bytes((n + 1) * sizeof *places); /* 1 + the row; 0: no key */
     for (size_t i = 0; i < n; i++) {
-        uint64_t k = key(list, i);
-        p->ends[row_of(p, k) + 1] += k != 0;
+        const uint64_t k = key(list, i);
+        places[i] = k != 0 ? (uint32_t)row_of(p, k) + 1 : 0;
+        p->ends[places[i]] += k != 0;
     }
     for (size_t r = 1; r <= rows; r++) {
         p->ends[r] += p->ends[r - 1];
@@ -39,11 +42,11 @@ void key_index_make(const void *list, size_t n, key_index_key *key, struct key_i
 
     /* ends[r] starts at the beginning of row r, and reaches its end as the row is filled. */
     for (size_t i = 0; i < n; i++) {
-        uint64_t k = key(list, i);
-        if (k != 0) {
-            p->all[p->ends[row_of(p, k)]++] = (uint32_t)i;
+        if (places[i] != 0) {
+            p->all[p->ends[places[i] - 1]++] = (uint32_t)i;
         }
     }
+    free(places);
 }
 
 void key_index_free(struct key_index *index)

@@ -3,6 +3,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,13 +46,13 @@ struct linear {
     const struct linear_op *ops;
     bool route_point;
     struct rows *now, *next, *looked_at;
-    struct rows storage[3];
     bool used[LINEAR_PENDING_MAX];
     size_t open[LINEAR_PENDING_MAX]; /* the pending operations, as indices into `ops` */
     uint64_t unread;                 /* the slots of the pending writes that are never read */
     uint32_t deletions;              /* those that were called, and get no answer */
     struct moment *moments;
     size_t moments_max;
+    struct rows storage[3]; /* last, for linear_new */
 };
 
 static void rows_clear(struct rows *r)
@@ -429,7 +430,14 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
 
 struct linear *linear_new(void)
 {
-    struct linear *l = memory_new(1, sizeof *l);
+    struct linear *l = memory_bytes(sizeof *l);
+    memset(l, 0, offsetof(struct linear, storage));
+
+    /* A row is written before it is read, and most are never used. */
+    for (size_t i = 0; i < sizeof l->storage / sizeof l->storage[0]; i++) {
+        memset(&l->storage[i], 0, offsetof(struct rows, at));
+    }
+
     l->now = &l->storage[0];
     l->next = &l->storage[1];
     l->looked_at = &l->storage[2];
