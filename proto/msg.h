@@ -228,6 +228,8 @@ struct msg {
 
 /* "station_register"; "?" for an unknown kind. */
 const char *msg_name(enum msg_kind kind);
+/* Copy only the part that the kind uses. Most messages are a hundredth of the union. */
+void msg_copy(struct msg *to, const struct msg *from);
 bool msg_allowed(enum msg_kind kind, enum link link);
 const char *msg_link_name(enum link link);
 uint16_t msg_link_port(enum link link);

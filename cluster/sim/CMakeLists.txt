@@ -94,6 +94,7 @@ rehome_test(sim_message USES sim)
 rehome_bench(sim_raft USES sim replica sim_cluster PACKAGES cmocka)
 rehome_bench(sim USES sim)
 rehome_bench(judges USES sim check)
+rehome_test(sim_pages USES sim)
 rehome_test(sim_skews USES sim)
 
 rehome_test(srst USES sim config figures TIMEOUT 60)

@@ -32,18 +32,13 @@ static uint8_t *extend(struct sim_bytes *b, size_t len)
 
 void sim_bytes_put(struct sim_bytes *b, uint64_t v)
 {
-    uint8_t digits[NUMBER_BYTES];
-    size_t n = 0;
-    do {
-        digits[n] = (uint8_t)(v & 0x7f);
-        v >>= 7;
-        if (v != 0) {
-            digits[n] |= 0x80;
-        }
-        n++;
-    } while (v != 0);
+    uint8_t *at = extend(b, NUMBER_BYTES);
+    for (; v > 0x7f; v >>= 7) {
+        *at++ = (uint8_t)(v | 0x80);
+    }
 
-    memcpy(extend(b, n), digits, n);
+    *at++ = (uint8_t)v;
+    b->len = (size_t)(at - b->base);
 }
 
 void sim_bytes_put_raw(struct sim_bytes *b, const void *bytes, size_t len)

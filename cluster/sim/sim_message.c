@@ -313,8 +313,40 @@ void sim_message_free(struct raft_message *message)
 
 /* -- Describing. -- */
 
-#define DESCRIBE(message_term, ...) \
-    (snprintf(e->text, sizeof e->text, __VA_ARGS__), e->value2 = (int64_t)(message_term))
+/* snprintf is too slow to call twice for every message. What does not fit is cut off. */
+static void add_text(struct event *e, const char *text)
+{
+    const size_t at = strlen(e->text);
+    const size_t n = min(strlen(text), sizeof e->text - 1 - at);
+    memcpy(e->text + at, text, n);
+    e->text[at + n] = '\0';
+}
+
+static void add_number(struct event *e, const char *label, uint64_t number)
+{
+    char digits[24] = "";
+    size_t first = sizeof digits - 1;
+    do {
+        digits[--first] = (char)('0' + number % 10);
+        number /= 10;
+    } while (number > 0);
+
+    add_text(e, label);
+    add_text(e, digits + first);
+}
+
+static void begin(struct event *e, const char *name, raft_term term)
+{
+    e->value2 = (int64_t)term;
+    e->text[0] = '\0';
+    add_text(e, name);
+}
+
+static void add_last(struct event *e, raft_index index, raft_term term)
+{
+    add_number(e, " last=", index);
+    add_number(e, " last_term=", term);
+}
 
 static void describe(const struct raft_message *message, struct event *e)
 {
@@ -326,29 +358,32 @@ static void describe(const struct raft_message *message, struct event *e)
 
     switch (message->type) {
     case RAFT_APPEND_ENTRIES:
-        DESCRIBE(append->term, "append prev=%llu prev_term=%llu entries=%u commit=%llu",
-                 append->prev_log_index, append->prev_log_term, append->n_entries,
-                 append->leader_commit);
+        begin(e, "append", append->term);
+        add_number(e, " prev=", append->prev_log_index);
+        add_number(e, " prev_term=", append->prev_log_term);
+        add_number(e, " entries=", append->n_entries);
+        add_number(e, " commit=", append->leader_commit);
         return;
     case RAFT_APPEND_ENTRIES_RESULT:
-        DESCRIBE(appended->term, "append_result rejected=%llu last=%llu", appended->rejected,
-                 appended->last_log_index);
+        begin(e, "append_result", appended->term);
+        add_number(e, " rejected=", appended->rejected);
+        add_number(e, " last=", appended->last_log_index);
         return;
     case RAFT_REQUEST_VOTE:
-        DESCRIBE(ask->term, "%s last=%llu last_term=%llu", ask->pre_vote ? "pre_vote" : "vote",
-                 ask->last_log_index, ask->last_log_term);
+        begin(e, ask->pre_vote ? "pre_vote" : "vote", ask->term);
+        add_last(e, ask->last_log_index, ask->last_log_term);
         return;
     case RAFT_REQUEST_VOTE_RESULT:
-        DESCRIBE(vote->term, "%s_result granted=%d", vote->pre_vote ? "pre_vote" : "vote",
-                 vote->vote_granted);
+        begin(e, vote->pre_vote ? "pre_vote_result" : "vote_result", vote->term);
+        add_number(e, " granted=", vote->vote_granted ? 1 : 0);
         return;
     case RAFT_INSTALL_SNAPSHOT:
-        DESCRIBE(snapshot->term, "snapshot last=%llu last_term=%llu", snapshot->last_index,
-                 snapshot->last_term);
+        begin(e, "snapshot", snapshot->term);
+        add_last(e, snapshot->last_index, snapshot->last_term);
         return;
     case RAFT_TIMEOUT_NOW:
-        DESCRIBE(message->timeout_now.term, "timeout_now last=%llu last_term=%llu",
-                 message->timeout_now.last_log_index, message->timeout_now.last_log_term);
+        begin(e, "timeout_now", message->timeout_now.term);
+        add_last(e, message->timeout_now.last_log_index, message->timeout_now.last_log_term);
         return;
     }
     UNREACHABLE("libraft 0.22.1 has six messages");

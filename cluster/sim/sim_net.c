@@ -1,6 +1,7 @@
 #include "cluster/sim/sim_net.h"
 
 #include "cluster/sim/sim_net_parts.h"
+#include "cluster/sim/sim_pages.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -17,7 +18,7 @@
 
 struct sim_net *sim_net_new(const struct sim_net_config *config)
 {
-    struct sim_net *net = memory_new(1, sizeof *net);
+    struct sim_net *net = sim_pages_new(sizeof *net);
     ASSERT(config->delay_min.us >= 0);
     ASSERT(config->delay_max.us >= config->delay_min.us);
     net->config = *config;
@@ -106,7 +107,7 @@ void sim_net_free(struct sim_net **ret_net)
         free(p);
     }
 
-    free(net);
+    sim_pages_free(net, sizeof *net);
     *ret_net = NULL;
 }
 

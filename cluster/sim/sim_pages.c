@@ -3,10 +3,14 @@
 #include "node/base/err.h"
 #include "node/base/memory.h"
 
+#include <malloc.h>
 #include <sys/mman.h>
+#include <sys/sysinfo.h>
 #include <unistd.h>
 
-#define SPARES_MAX 16 /* further blocks are unmapped */
+#define SPARES_MAX     32        /* further blocks are unmapped */
+#define HEAP_BLOCK_MAX (8 << 20) /* above the ring of a session */
+#define HEAP_KEPT      (1 << 30) /* of address space, which is mostly such rings */
 
 static struct spare {
     void *memory;
@@ -18,9 +22,35 @@ static bool recycles;
 void sim_pages_recycle(void)
 {
     recycles = true;
+
+    /* malloc, too, would hand its memory back to the kernel after each run. */
+    (void)mallopt(M_MMAP_THRESHOLD, HEAP_BLOCK_MAX);
+    (void)mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
 }
 
-/* Resident pages are cleared. The others are discarded, because they may only be swapped out. */
+static bool is_swap_used(void)
+{
+    struct sysinfo machine;
+    return sysinfo(&machine) != 0 || machine.freeswap != machine.totalswap;
+}
+
+/* The end of the pages from `first` on that are all resident, or all not. */
+static size_t run_end(const unsigned char *resident, size_t first, size_t n)
+{
+    static const unsigned char none[64];
+    size_t end = first;
+
+    /* Most of a block is never touched. */
+    while (end + sizeof none <= n && memcmp(resident + end, none, sizeof none) == 0) {
+        end += sizeof none;
+    }
+    while (end < n && (resident[end] & 1) == (resident[first] & 1)) {
+        end++;
+    }
+    return end;
+}
+
+/* Resident pages are cleared. The others are zero, unless they may be swapped out. */
 static void clear(char *memory, size_t size)
 {
     const size_t page = (size_t)sysconf(_SC_PAGESIZE);
@@ -29,14 +59,12 @@ static void clear(char *memory, size_t size)
     int failed = mincore(memory, size, resident);
     ASSERT(failed == 0);
 
+    const bool swapped = is_swap_used();
     for (size_t first = 0, end = 0; first < n; first = end) {
-        while (end < n && (resident[end] & 1) == (resident[first] & 1)) {
-            end++;
-        }
-
+        end = run_end(resident, first, n);
         if ((resident[first] & 1) != 0) {
             memset(memory + first * page, 0, (end - first) * page);
-        } else {
+        } else if (swapped) {
             failed = madvise(memory + first * page, (end - first) * page, MADV_DONTNEED);
             ASSERT(failed == 0);
         }

@@ -33,7 +33,7 @@ static void trace(void *context, const struct event *event)
 
 void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config)
 {
-    *l = (struct sim_probe){.config = *config};
+    l->config = *config;
     l->world = (struct world){.context = l, .send = send_to, .connect = connect_to, .trace = trace};
     probe_init(&l->probe, config->topology, &l->world);
     l->probe.questions = FIRST_QUESTION;

@@ -33,7 +33,7 @@ struct sim_probe {
     uint32_t answers_n;
 };
 
-/* `l` must not move afterwards. No lookup is sent before sim_probe_begin. */
+/* `l` must be all zero, and not move afterwards. No lookup is sent before sim_probe_begin. */
 void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
 /* Start `rate` lookups a second, 1 to PROBE_RATE_MAX. Call only once. */
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);

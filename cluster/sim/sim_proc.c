@@ -26,8 +26,19 @@ static int64_t true_now(const struct sim_proc *p)
 
 static struct instant now_of(void *context)
 {
-    const struct sim_proc *p = context;
-    return sim_clock_now(&p->clock, true_now(p));
+    struct sim_proc *p = context;
+    if (p->now.true_us != true_now(p)) {
+        p->now = (struct reading){true_now(p), sim_clock_now(&p->clock, true_now(p))};
+    }
+    return p->now.shown;
+}
+
+static int64_t true_time_of(struct sim_proc *p, struct instant deadline)
+{
+    if (p->deadline.shown.us != deadline.us) {
+        p->deadline = (struct reading){sim_clock_true(&p->clock, deadline), deadline};
+    }
+    return p->deadline.true_us;
 }
 
 static int64_t wall_us(const struct sim_proc *p)
@@ -175,7 +186,7 @@ static void schedule_wake(struct sim_proc *p)
         at = instant_min(at, turn_deadline(&p->turn));
     }
 
-    int64_t true_at = sim_clock_true(&p->clock, at);
+    int64_t true_at = true_time_of(p, at);
     if (p->kind == PROC_FLEET) {
         int64_t media = sim_media_deadline(p->shared->media, p->self);
         true_at = min(true_at, media);
@@ -435,6 +446,7 @@ struct sim_proc *sim_proc_new(struct sim_shared *shared, struct proc_id self,
     p->self = self;
     p->kind = topology_proc_of(shared->topology, self)->kind;
     p->clock = *clock;
+    p->now = p->deadline = (struct reading){0, sim_clock_now(clock, 0)};
     p->rand.v = rand_next(&shared->rand);
     sim_proc_world_init(p, trace);
     p->host = sim_wires_host(shared->wires, sim_wires_proc_ip(self), self, on_wire, p);

@@ -12,11 +12,19 @@ struct pending {
     struct msg *order; /* an operator's message; if NULL, `event` holds a network event */
 };
 
+/* A true time, and what the clock of a process shows then. */
+struct reading {
+    int64_t true_us;
+    struct instant shown;
+};
+
 struct sim_proc {
     struct sim_shared *shared;
     struct proc_id self;
     enum proc_kind kind;
     struct sim_clock clock;
+    /* The last conversion in each direction. Most turns repeat both, and each takes divisions. */
+    struct reading now, deadline;
     struct sim_db *store;
     struct sim_disk *disk;
     struct sim_wires_host *host;

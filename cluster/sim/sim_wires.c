@@ -72,7 +72,8 @@ struct sim_wires {
     struct sim_net *net;
     struct rand_state rand;
     struct end *ends;
-    struct sim_wires_host *hosts[HOSTS_MAX]; /* by address */
+    struct sim_wires_host **hosts; /* by address */
+    size_t hosts_n;
 };
 
 /* -- Packets. -- */
@@ -112,7 +113,7 @@ static void queue_clear(struct queue *q)
 
 static struct sim_wires_host *host_at(const struct sim_wires *w, uint32_t ip)
 {
-    return ip - FIRST_IP < HOSTS_MAX ? w->hosts[ip - FIRST_IP] : NULL;
+    return ip - FIRST_IP < w->hosts_n ? w->hosts[ip - FIRST_IP] : NULL;
 }
 
 static struct port *port_of(struct sim_wires_host *h, uint16_t number)
@@ -489,7 +490,14 @@ struct sim_wires_host *sim_wires_host(struct sim_wires *w, uint32_t ip, struct p
     *h = (struct sim_wires_host){
         .wires = w, .ip = ip, .stands_at = stands_at, .deliver = deliver, .context = context};
 
-    w->hosts[ip - FIRST_IP] = h;
+    const size_t at = ip - FIRST_IP;
+    if (at >= w->hosts_n) {
+        const size_t n = 2 * at + 1;
+        w->hosts = memory_more(w->hosts, n, sizeof *w->hosts);
+        memset(w->hosts + w->hosts_n, 0, (n - w->hosts_n) * sizeof *w->hosts);
+        w->hosts_n = n;
+    }
+    w->hosts[at] = h;
     return h;
 }
 
@@ -571,7 +579,7 @@ void sim_wires_free(struct sim_wires **wires)
         free(pair);
     }
 
-    for (size_t i = 0; i < HOSTS_MAX; i++) {
+    for (size_t i = 0; i < w->hosts_n; i++) {
         if (w->hosts[i] != NULL) {
             queue_clear(&w->hosts[i]->waiting);
             free(w->hosts[i]->slots);
@@ -579,6 +587,7 @@ void sim_wires_free(struct sim_wires **wires)
         }
     }
 
+    free(w->hosts);
     free(w);
     *wires = NULL;
 }

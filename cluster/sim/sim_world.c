@@ -2,9 +2,9 @@
 
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_merge.h"
+#include "cluster/sim/sim_pages.h"
 #include "cluster/sim/sim_world_parts.h"
 #include "node/base/design.h"
-#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -125,7 +125,7 @@ static void note_pair(struct sim_world *w, uint32_t pair)
 
 struct sim_world *sim_world_new(const struct sim_world_config *config)
 {
-    struct sim_world *w = memory_new(1, sizeof *w);
+    struct sim_world *w = sim_pages_new(sizeof *w);
     w->config = *config;
 
     struct sim_shared *g = &w->shared;
@@ -197,7 +197,7 @@ void sim_world_free(struct sim_world **world)
     sim_media_free(&w->shared.media);
     sim_history_deinit(&w->shared.history);
     sim_heap_deinit(&w->shared.heap);
-    free(w);
+    sim_pages_free(w, sizeof *w);
     *world = NULL;
 }
 

@@ -181,17 +181,20 @@ static void read_mapping(struct yaml_file *f, const yaml_node_t *node, const cha
 static void read_word(struct yaml_file *f, const yaml_node_t *node, const char *key,
                       const cyaml_schema_value_t *schema, char *data)
 {
+    const cyaml_strval_t *words = schema->enumeration.strings;
+    for (uint32_t i = 0; i < schema->enumeration.count; i++) {
+        if (strcmp(words[i].str, yaml_file_scalar(node)) == 0) {
+            put(data, schema->data_size, (uint64_t)words[i].val);
+            return;
+        }
+    }
+
     char hint[TEXT_MAX];
     char known[TEXT_MAX] = "";
     struct nearest near = nearest_to(yaml_file_scalar(node));
     for (uint32_t i = 0; i < schema->enumeration.count; i++) {
-        const cyaml_strval_t *word = &schema->enumeration.strings[i];
-        if (strcmp(word->str, near.word) == 0) {
-            put(data, schema->data_size, (uint64_t)word->val);
-            return;
-        }
-        nearest_offer(&near, word->str);
-        list_word(known, word->str);
+        nearest_offer(&near, words[i].str);
+        list_word(known, words[i].str);
     }
 
     yaml_file_complain(f, node, did_you_mean(&near, hint, sizeof hint), "%s '%s' is not one of %s",

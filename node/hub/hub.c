@@ -5,6 +5,7 @@
 #include "node/base/proc_set.h"
 #include "node/base/session.h"
 
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -51,6 +52,8 @@ struct hub {
     bool has_dead;
     struct instant turned_at;
     struct rest rests[LINK_COUNT * PROC_SLOTS];
+
+    /* Scratch space, which hub_new does not clear. */
     struct msg message; /* the message that is being delivered */
     uint8_t packed[CODEC_ITEM_MAX + CODEC_HEADER_MAX];
 };
@@ -67,7 +70,8 @@ static int64_t wall_ms(const struct hub *hub)
 
 struct hub *hub_new(const struct hub_config *config)
 {
-    struct hub *hub = memory_new(1, sizeof *hub);
+    struct hub *hub = memory_bytes(sizeof *hub);
+    memset(hub, 0, offsetof(struct hub, message));
     hub->config = *config;
     return hub;
 }

@@ -346,7 +346,8 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
 
     struct plan p = plan_of(topology, self);
     char *block = memory;
-    memset(block, 0, p.bytes);
+    const size_t log_at = p.bytes - LEG_LOG_MAX * sizeof(struct leg_log_wait);
+    memset(block, 0, log_at);
 
     struct fleet *f = memory;
     f->topology = topology;
@@ -364,7 +365,7 @@ struct fleet *fleet_init(void *memory, const struct topology *topology, struct p
     f->agent_of = (void *)(block + p.agent_of_at);
     f->calls = (void *)(block + p.calls_at);
     alarm_init(&f->alarm, p.phones + p.gateways + p.agents, block + p.alarm_at);
-    leg_log_init(&f->log, (void *)(block + p.bytes - LEG_LOG_MAX * sizeof(struct leg_log_wait)));
+    leg_log_init(&f->log, (void *)(block + log_at));
 
     f->keepalive_at = INSTANT_NEVER;
     init_devices(f, incarnation);

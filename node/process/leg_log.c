@@ -8,7 +8,6 @@ void leg_log_init(struct leg_log *l, struct leg_log_wait *waits)
 {
     ASSERT(waits != NULL);
     *l = (struct leg_log){.waits = waits};
-    memset(waits, 0, LEG_LOG_MAX * sizeof *waits);
 }
 
 static void write_and_release(struct leg_log *l, struct leg_log_wait *w)
@@ -43,6 +42,7 @@ static struct leg_log_wait *take_slot(struct leg_log *l)
     }
 
     if (l->high < LEG_LOG_MAX) {
+        l->waits[l->high].used = false;
         return &l->waits[l->high++];
     }
 

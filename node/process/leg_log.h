@@ -24,6 +24,7 @@ struct leg_log {
     void (*write)(void *context, const struct leg_entry *entry); /* may be NULL */
 };
 
+/* `waits` has room for LEG_LOG_MAX, and need not be cleared. */
 void leg_log_init(struct leg_log *l, struct leg_log_wait *waits);
 /* Hold an entry until `until`, for its media and, if `wrapup`, its wrap-up data. */
 void leg_log_add(struct leg_log *l, const struct leg_entry *entry, struct instant until,

@@ -7,8 +7,7 @@
 
 void recorder_init(struct recorder *r, const struct topology *topology, const struct world *world)
 {
-    r->world = world;
-    r->ended = false;
+    *r = (struct recorder){.world = world};
     probe_init(&r->probe, topology, world);
     workload_init(&r->workload, topology, world);
 }

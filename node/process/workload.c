@@ -22,7 +22,9 @@
 
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world)
 {
-    *w = (struct workload){.topology = topology, .world = world, .next = INSTANT_NEVER};
+    w->topology = topology;
+    w->world = world;
+    w->next = INSTANT_NEVER;
     schedule_stop(&w->writes);
     schedule_stop(&w->reads);
 }

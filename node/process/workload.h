@@ -72,7 +72,8 @@ struct workload {
     struct schedule writes, reads;
 };
 
-/* `topology` and `world` must outlive the workload. The caller connects to the nodes. */
+/* `w` must be all zero; most of it is never touched. `topology` and `world` must outlive the
+ * workload. The caller connects to the nodes. */
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world);
 void workload_begin(struct workload *w, struct instant now, struct workload_plan plan);
 /* Stop writing, if it writes. It then reads every key through every node, and deletes the keys. */

@@ -109,7 +109,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->withdrawn = false;
     memset(m->services, 0, sizeof m->services);
 
-    for (uint32_t i = 0; i < PROCS_MAX; i++) {
+    for (uint32_t i = 0; i < m->config.topology->procs_n; i++) {
         struct member_peer *p = &m->peers[valid_index(i, PROCS_MAX)];
         p->up = p->down_proposed = false;
         p->waits.commands_n = 0;
@@ -385,7 +385,7 @@ void member_tick(struct member *m, struct instant now)
         if (PLANTED(STALE_REVOKE) && m->serving) {
             late.us = 0;
         }
-        for (uint32_t i = 0; i < PROCS_MAX && late.us > period.us; i++) {
+        for (uint32_t i = 0; i < m->config.topology->procs_n && late.us > period.us; i++) {
             m->peers[i].counted = instant_min(instant_add(m->peers[i].counted, late), now);
         }
 

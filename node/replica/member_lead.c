@@ -215,7 +215,7 @@ void member_lead_tick(struct member *m, struct instant now)
         return;
     }
 
-    for (uint16_t i = 0; i < PROCS_MAX && m->serving; i++) {
+    for (uint16_t i = 0; i < m->config.topology->procs_n && m->serving; i++) {
         struct proc_id id = {(uint16_t)(i + 1)};
         const struct duration silence = instant_since(now, peer_at(m, id)->counted);
         if (!proc_id_eq(id, m->config.self) &&
@@ -249,7 +249,7 @@ void member_lead_begin(struct member *m, struct instant now)
      * committed barrier proves that a majority followed us after the barrier was submitted, however
      * late we notice the commit. */
     m->served_since = now;
-    for (uint32_t i = 0; i < PROCS_MAX; i++) {
+    for (uint32_t i = 0; i < m->config.topology->procs_n; i++) {
         m->peers[i].counted = now;
         m->peers[i].proven = replica_passed(&m->replica);
     }
@@ -257,7 +257,7 @@ void member_lead_begin(struct member *m, struct instant now)
 
 void member_lead_end(struct member *m)
 {
-    for (uint32_t i = 0; i < PROCS_MAX; i++) {
+    for (uint32_t i = 0; i < m->config.topology->procs_n; i++) {
         m->peers[i].waits.commands_n = 0;
         m->peers[i].queued_seq = 0;
     }
@@ -288,7 +288,7 @@ static void confirm(struct member *m)
     }
 
     m->confirm_busy = true;
-    for (uint32_t i = 0; i < PROCS_MAX; i++) {
+    for (uint32_t i = 0; i < m->config.topology->procs_n; i++) {
         m->peers[i].read_covered = m->peers[i].read_seq;
     }
 }
@@ -315,7 +315,7 @@ void member_lead_confirmed(struct member *m, bool ok, uint64_t index)
     bool more = false;
     m->confirm_busy = false;
 
-    for (uint16_t i = 0; i < PROCS_MAX; i++) {
+    for (uint16_t i = 0; i < m->config.topology->procs_n; i++) {
         struct member_peer *p = peer_at(m, (struct proc_id){(uint16_t)(i + 1)});
         uint64_t seq = ok ? p->read_covered : p->read_seq;
         p->read_covered = 0;

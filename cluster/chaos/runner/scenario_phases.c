@@ -64,11 +64,11 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
-    const int64_t starved_us = tick_starved_us();
+    const int64_t starved_us = p->real ? tick_starved_us() : 0;
     outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
     outcome_capture(NULL, 0);
-    p->starved_us = tick_starved_us() - starved_us;
+    p->starved_us = p->real ? tick_starved_us() - starved_us : 0;
 
     if (p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);

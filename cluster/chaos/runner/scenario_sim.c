@@ -87,7 +87,7 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
     for (uint32_t i = 0; i < s->asks_n; i++) {
         struct operator_ask *a = &s->asks[i];
         if (a->err == ERR_STATE && operator_fits(a, from, msg)) {
-            a->answer = *msg;
+            msg_copy(&a->answer, msg);
             a->err = ERR_OK;
             return;
         }
@@ -176,6 +176,7 @@ static void survey(void *context, struct cluster_status *ret)
         ret->procs[v - 1].state = !sim_proc_alive(p) ? CLUSTER_STATUS_DOWN : CLUSTER_STATUS_HUNG;
         if (sim_proc_alive(p) && !sim_proc_paused(p)) {
             asks[n].to.v = v;
+            asks[n].question.correlation = 0;
             asks[n++].question.kind = MSG_OP_STATUS;
         }
     }
@@ -343,12 +344,11 @@ static void add_audit(const struct scenario_sim *s, json_t *steps, struct sim_ou
                                   r.observed, "judged", (json_int_t)r.cases.judged));
 }
 
-/* Complete the results and the verdict. Returns the steps for the run file, a new reference. */
-static json_t *conclude(const struct scenario_sim *s, const struct history *h,
-                        struct sim_outcome *ret)
+/* Complete the results, the verdict, and the steps for the run file. */
+static void conclude(const struct scenario_sim *s, const struct history *h, json_t *steps,
+                     struct sim_outcome *ret)
 {
     struct check_result phones = {.id = ""};
-    json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
     json_object_set_new(steps, "simulated", json_array());
 
     if (sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
@@ -366,7 +366,6 @@ static json_t *conclude(const struct scenario_sim *s, const struct history *h,
             snprintf(r->observed, sizeof r->observed, "%.120s: %.120s", step.title, step.observed);
         }
     }
-    return steps;
 }
 
 static int keep(struct scenario_sim *s, const struct history *h, const json_t *steps,
@@ -435,16 +434,20 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
 
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);
-    judged_unhealed_outage(&h, ret->results, ret->results_n);
+
+    json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
+    if (s->options->figures != NULL) {
+        judged_figures(&h, steps, ret->results, ret->results_n, s->options->figures);
+    } else {
+        judged_unhealed_outage(&h, ret->results, ret->results_n);
+    }
+
     count(s->world, &h, ret);
     if (s->options->scenario->partition != NULL) {
         ret->tradeoffs[h.topology->policies.partition] =
             tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
     }
-    json_t *steps = conclude(s, &h, ret);
-    if (s->options->figures != NULL) {
-        judged_figures(&h, steps, s->options->figures);
-    }
+    conclude(s, &h, steps, ret);
 
     int code = OUTCOME_DONE;
     if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
@@ -572,7 +575,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
     preset_logs(s);
     link_delay_simulate(options->scenario, s->world);
     s->client = operator_open_over(&s->cluster.topology, ask, s);
-    s->all = memory_new(s->cluster.topology.procs_n, sizeof *s->all);
+    s->all = memory_bytes(s->cluster.topology.procs_n * sizeof *s->all);
 
     TRY(play_steps(s));
     return play_actions(s);

@@ -557,25 +557,6 @@ static json_t *span_json(const struct load *run)
     return o;
 }
 
-void judged_figures(const struct history *h, const json_t *steps, json_t *object)
-{
-    struct judged *j = memory_new(1, sizeof *j);
-    j->run.history.topology = h->topology;
-
-    run_figures_init(&j->figures, h);
-    run_figures_take(&j->figures, h);
-    run_figures_finish(&j->figures);
-    take_timings(j, steps);
-
-    json_object_set_new(object, "timings", timings_json(&j->timings));
-    json_object_set_new(object, "replication", replication_json(j));
-    json_object_set_new(object, "exercised", exercised_json(&j->figures.exercised));
-    add_deviations(object, j, steps);
-
-    run_figures_free(&j->figures);
-    free(j);
-}
-
 static bool has_unhealed_fault(const struct history *h)
 {
     for (HISTORY_OUTAGES(i, h, HISTORY_FOREVER, HISTORY_FOREVER)) {
@@ -586,6 +567,20 @@ static bool has_unhealed_fault(const struct history *h)
     return false;
 }
 
+/* Compute the figures in `f`, and amend the results by them. */
+static void judge_outage(const struct history *h, struct run_figures *f,
+                         struct check_result *results, size_t n)
+{
+    run_figures_init(f, h);
+    run_figures_take(f, h);
+    run_figures_finish(f);
+
+    if (has_unhealed_fault(h)) {
+        const struct unhealed_outage outage = unhealed_outage_find(h, f);
+        unhealed_outage_judge(&outage, h->topology, results, n);
+    }
+}
+
 void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n)
 {
     if (!has_unhealed_fault(h)) {
@@ -593,15 +588,27 @@ void judged_unhealed_outage(const struct history *h, struct check_result *result
     }
 
     struct run_figures *f = memory_new(1, sizeof *f);
-    run_figures_init(f, h);
-    run_figures_take(f, h);
-    run_figures_finish(f);
-
-    const struct unhealed_outage outage = unhealed_outage_find(h, f);
-    unhealed_outage_judge(&outage, h->topology, results, n);
-
+    judge_outage(h, f, results, n);
     run_figures_free(f);
     free(f);
+}
+
+void judged_figures(const struct history *h, const json_t *steps, struct check_result *results,
+                    size_t n, json_t *object)
+{
+    struct judged *j = memory_new(1, sizeof *j);
+    j->run.history.topology = h->topology;
+
+    judge_outage(h, &j->figures, results, n);
+    take_timings(j, steps);
+
+    json_object_set_new(object, "timings", timings_json(&j->timings));
+    json_object_set_new(object, "replication", replication_json(j));
+    json_object_set_new(object, "exercised", exercised_json(&j->figures.exercised));
+    add_deviations(object, j, steps);
+
+    run_figures_free(&j->figures);
+    free(j);
 }
 
 json_t *judged_json(const struct judged *j, const char *run, const char *report)

@@ -52,11 +52,13 @@ json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
 const struct check_result *judged_records_flaw(const struct judged *judged);
 /* {"calls_refused": 3, ...}, a new reference. */
 json_t *judged_tradeoff(const struct tradeoff *tradeoff);
-/* Add a verdict's `timings`, `replication`, `exercised`, `unplayed` and `put_off` to the object,
- * for a run that is whole in memory and has no file. */
-void judged_figures(const struct history *h, const json_t *steps, json_t *object);
-/* For such a run, amend the results of its checks as unhealed_outage_judge does. */
+/* For a run that is whole in memory and has no file, amend the results of its checks as
+ * unhealed_outage_judge does. */
 void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n);
+/* The same, and add a verdict's `timings`, `replication`, `exercised`, `unplayed` and `put_off` to
+ * the object. */
+void judged_figures(const struct history *h, const json_t *steps, struct check_result *results,
+                    size_t n, json_t *object);
 /* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
  * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);

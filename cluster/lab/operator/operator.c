@@ -341,7 +341,7 @@ const struct operator_ask *operator_ask_one(struct operator_client *o, struct pr
                                             const struct msg *question, uint32_t timeout_ms)
 {
     o->one.to = to;
-    o->one.question = *question;
+    msg_copy(&o->one.question, question);
     operator_ask(o, &o->one, 1, timeout_ms);
     return &o->one;
 }

@@ -155,9 +155,11 @@ static enum err list(struct operator_client *o, struct proc_id who, enum op_list
 
     enum err err = ERR_OK;
     for (uint32_t page = 0; page < PAGES_MAX && !p->last && err == ERR_OK; page++) {
-        struct msg question = {
-            .kind = MSG_OP_LIST,
-            .op_list = {.what = (uint32_t)what, .after = p->cursor, .linearizable = linearizable}};
+        struct msg question; /* an initializer would clear the whole union */
+        question.kind = MSG_OP_LIST;
+        question.correlation = 0;
+        question.op_list = (struct msg_op_list){
+            .what = (uint32_t)what, .after = p->cursor, .linearizable = linearizable};
         snprintf(question.op_list.after_key, sizeof question.op_list.after_key, "%s", p->after_key);
 
         const struct operator_ask *ask = operator_ask_one(o, who, &question, wait_ms);

@@ -2,6 +2,7 @@
 
 #include "cluster/sim/audit/audit_parts.h"
 #include "cluster/sim/audit/audit_voice.h"
+#include "cluster/sim/sim_pages.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/timeouts.h"
@@ -28,12 +29,12 @@ struct audit *audit_new(const struct sim_shared *shared, struct sim_proc *const 
         return NULL;
     }
 
-    struct audit *a = memory_new(1, sizeof *a);
+    struct audit *a = sim_pages_new(sizeof *a);
     a->shared = shared;
     a->topology = shared->topology;
     a->sim_procs = procs;
     a->procs = memory_new(a->topology->procs_n + 1, sizeof *a->procs);
-    a->copy = memory_new(1, sizeof *a->copy);
+    a->copy = memory_bytes(sizeof *a->copy);
     a->rules.topology = a->topology;
     a->rules.now_us = &shared->heap.now_us;
     a->rules.scope = scope;
@@ -62,7 +63,7 @@ void audit_free(struct audit **audit)
     free(a->spare);
     free(a->opc);
     free(a->procs);
-    free(a);
+    sim_pages_free(a, sizeof *a);
     *audit = NULL;
 }
 

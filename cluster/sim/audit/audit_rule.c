@@ -9,27 +9,12 @@
 #define SOON_LOOKS       2
 #define EVENTUALLY_LOOKS 12
 
-void audit_rule_safety(struct audit_case c, bool ok, const char *rule)
+void audit_rule_break(struct audit_case c, const char *rule)
 {
     struct audit_rules *r = c.rules;
-    r->judged++;
-    if (!ok && r->broken[0] == '\0') {
+    if (r->broken[0] == '\0') {
         snprintf(r->broken, sizeof r->broken, "%s at %" PRId64 " ms: %s (case %" PRIu64 ")",
                  topology_name(r->topology, c.proc), *r->now_us / 1000, rule, c.subject);
-    }
-}
-
-void audit_rule_always(struct audit_case c, bool ok, const char *rule)
-{
-    if (c.rules->scope == AUDIT_ALL) {
-        audit_rule_safety(c, ok, rule);
-    }
-}
-
-void audit_rule_when(struct audit_case c, enum audit_calm from, bool ok, const char *rule)
-{
-    if (c.rules->calm >= from) {
-        audit_rule_always(c, ok, rule);
     }
 }
 

@@ -47,13 +47,37 @@ void audit_rule_look(struct audit_rules *r, enum audit_calm calm);
 /* Something failed or came back: forgive all that is open. */
 void audit_rule_disturb(struct audit_rules *r);
 
+/* Keep the rule if it is the first that is broken. For the functions below, which are inline
+ * because a seed applies millions of rules. */
+void audit_rule_break(struct audit_case c, const char *rule);
+
 /* `ok` must hold with any site, timers, load and faults. The other kinds of rule below are judged
  * only under AUDIT_ALL. */
-void audit_rule_safety(struct audit_case c, bool ok, const char *rule);
+static inline void audit_rule_safety(struct audit_case c, bool ok, const char *rule)
+{
+    c.rules->judged++;
+    if (!ok) {
+        audit_rule_break(c, rule);
+    }
+}
+
 /* `ok` must hold, whatever the faults. */
-void audit_rule_always(struct audit_case c, bool ok, const char *rule);
+static inline void audit_rule_always(struct audit_case c, bool ok, const char *rule)
+{
+    if (c.rules->scope == AUDIT_ALL) {
+        audit_rule_safety(c, ok, rule);
+    }
+}
+
 /* `ok` must hold from that level of calm on. */
-void audit_rule_when(struct audit_case c, enum audit_calm from, bool ok, const char *rule);
+static inline void audit_rule_when(struct audit_case c, enum audit_calm from, bool ok,
+                                   const char *rule)
+{
+    if (c.rules->calm >= from) {
+        audit_rule_always(c, ok, rule);
+    }
+}
+
 /* The same, for use in a look, but messages may be on their way: it may be false for two looks. */
 void audit_rule_soon(struct audit_case c, enum audit_calm from, bool ok, const char *rule);
 /* The same, but a timer or a retry may be needed: it may be false for two seconds or more. */

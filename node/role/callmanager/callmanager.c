@@ -13,16 +13,11 @@ void callmanager_init(struct callmanager *cm, const struct topology *topology, s
 {
     ASSERT(topology_proc_of(topology, self) != NULL);
 
-    memset(cm, 0,
-           offsetof(struct callmanager, devices) +
-               (topology_devices(topology) + 1) * sizeof cm->devices[0]);
-
     cm->topology = topology;
     cm->self = self;
     cm->world = world;
     cm->registry = registry;
     cm->raft = *raft;
-    cm->codecs.used = 0;
     cm->devices_n = topology_devices(topology);
     ASSERT(cm->devices_n <= DEVICES_MAX);
 }

@@ -90,14 +90,15 @@ struct callmanager {
     /* For mesh.c. */
     struct mesh_peer mesh[PROCS_MAX + 1];
 
-    /* These large arrays come last, so that callmanager_init clears only the part in use. */
+    /* These arrays have room for the largest site. Only the part in use is ever touched. */
     struct device devices[DEVICES_MAX + 1];
     struct party parties[PARTIES_MAX];
     struct party_codecs codecs;
     struct subscribers subscribers;
 };
 
-/* The topology, world and registry must outlive the CallManager. */
+/* `cm` must be all zero: clearing it here would make its tables resident. The topology, world and
+ * registry must outlive the CallManager. */
 void callmanager_init(struct callmanager *cm, const struct topology *topology, struct proc_id self,
                       const struct world *world, const struct registry *registry,
                       const struct callmanager_raft *raft);

@@ -22,11 +22,7 @@ enum err ctimanager_init(struct ctimanager *m, const struct topology *topology, 
                          const struct world *world, const struct registry *registry,
                          const struct ctimanager_raft *raft)
 {
-    memset(m, 0, offsetof(struct ctimanager, providers));
-    memset(m->requests, 0, sizeof m->requests);
-    memset(m->devices, 0, (topology_devices(topology) + 1) * sizeof m->devices[0]);
     cti_view_init(&m->view, topology);
-    m->ahead_n = 0;
     reach_forget(m);
 
     m->topology = topology;

@@ -82,7 +82,7 @@ struct ctimanager {
     struct msg_device_event ahead[CTIMANAGER_AHEAD_MAX]; /* in order of arrival */
 };
 
-/* `topology`, `world` and `registry` must outlive it.
+/* `m` must be all zero. `topology`, `world` and `registry` must outlive it.
  * Errors  ERR_FULL  more PG sides are wired here than CTIMANAGER_PROVIDERS_MAX */
 MUST_CHECK enum err ctimanager_init(struct ctimanager *m, const struct topology *topology,
                                     struct proc_id self, const struct world *world,

@@ -90,3 +90,16 @@ TEST(test_msg__links_have_unique_names_and_ports_and_a_frame_limit)
         assert_true((msg_link_port((enum link)link) == 0) == (link == LINK_LOCAL));
     }
 }
+
+TEST(test_msg__a_copy_has_the_whole_message_and_nothing_behind_it)
+{
+    static struct msg from = {.kind = MSG_OP_DONE, .correlation = 7}, to;
+    memset(&from.snapshot_rows, 1, sizeof from.snapshot_rows);
+
+    msg_copy(&to, &from);
+
+    assert_int_equal(to.kind, MSG_OP_DONE);
+    assert_int_equal(to.correlation, 7);
+    assert_memory_equal(&to.op_done, &from.op_done, sizeof to.op_done);
+    assert_int_equal(((const char *)&to)[offsetof(struct msg, op_done) + sizeof to.op_done], 0);
+}

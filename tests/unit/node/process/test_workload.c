@@ -53,6 +53,7 @@ static void begin_with(struct workload_plan plan)
     sent_n = answered_n = due_n = done_n = 0;
     refusal = REASON_NONE;
 
+    memset(&workload, 0, sizeof workload);
     workload_init(&workload, &cluster, &world);
     for (uint16_t v = 1; v <= NODES; v++) {
         cluster.procs[v - 1].kind = PROC_NODE;
