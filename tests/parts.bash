@@ -30,10 +30,10 @@ build_unit_tests() { build_targets all; }
 
 analysis() { tests/lint/cppcheck && tests/lint/tidy ${long:+--all}; }
 
-# ctest_over PRESET NAME OPTION...
+# ctest_over PRESET NAME JOBS OPTION...
 ctest_over() {
     local results=$PWD/$logs/$2.xml total bad left status
-    ctest --preset "$1" -j "$jobs" "${@:3}" --output-junit "$results"
+    ctest --preset "$1" -j "$3" "${@:4}" --output-junit "$results"
     status=$?
     total=$(grep -c '<testcase ' "$results")
     bad=$(grep -c '<failure ' "$results")
@@ -42,16 +42,20 @@ ctest_over() {
     return "$status"
 }
 
-unit_tests() { build_unit_tests && ctest_over release unit; }
+# These take as much processor time as all other unit tests, and each of their modules has a shorter test.
+slowest='^test_(damage__the_judges_catch_99|pieces__also|trim__nor)'
+# The others wait for two thirds of their time.
+unit_tests() { build_unit_tests && ctest_over release unit $((3 * jobs)) --exclude-regex "$slowest"; }
+slow_unit_tests() { build_unit_tests && ctest_over release slow-unit "$jobs" --tests-regex "$slowest"; }
 
 # These unit tests play whole clusters in virtual time, so they can run beside the tests that wait.
 seeded='^test_(damage|pieces|plants|sim_seeds|sim_raft)__'
-sanitized_tests() { ctest_over dev sanitizers --exclude-regex "$seeded"; }
+sanitized_tests() { ctest_over dev sanitizers "$jobs" --exclude-regex "$seeded"; }
 seeded_tests() {
-    # The parts `simulation` and `unit-tests` play such cases without the sanitizers.
+    # The parts `simulation`, `unit-tests` and `slow-unit-tests` play such cases without the sanitizers.
     local but=(--exclude-regex 'nothing_fails_without|killed_often|who_comes_back_takes|nothing_applied_is_lost|catch_99|pieces__also')
     [ -z "$long" ] || but=()
-    ctest_over dev seeded --tests-regex "$seeded" "${but[@]}"
+    ctest_over dev seeded "$jobs" --tests-regex "$seeded" "${but[@]}"
 }
 
 # bats_over FOLDER JOBS TAGS...: the tests that match one of the lists of TAGS. The tests of one file may share a cluster.
@@ -68,9 +72,10 @@ bats_over() {
     return "$status"
 }
 
-# Tests of real processes mostly wait. Those with the tag `computes` have no deadline, and fill the gaps.
-main_tests() { bats_over tests/command $((jobs + 1)) 'main,!long,!docs,!no-program'; }
-command_tests() { bats_over tests/command $((jobs + 1)) '!main,!long,!docs,!computes,!no-program'; }
+# Tests of real processes mostly wait. Those with the tag `computes` have no deadline, and fill the gaps. The tag `full`
+# takes a slow test out of a file that has the tag `main`.
+main_tests() { bats_over tests/command $((2 * jobs)) 'main,!full,!long,!docs,!no-program'; }
+command_tests() { bats_over tests/command $((jobs + 1)) {'!main',full}',!long,!docs,!computes,!no-program'; }
 computing_tests() { bats_over tests/command "$jobs" '!main,!long,!docs,computes,!no-program'; }
 long_tests() { bats_over tests/command "$jobs" 'long,!longest,!docs,!no-program'; }
 longest_tests() { bats_over tests/command "$jobs" longest; }

@@ -158,6 +158,7 @@ teardown() {
     run -1 pgrep -f "$REHOME_HOME/clusters/small"
 }
 
+# bats test_tags=full
 @test "down removes all that is left after up, down or a scenario is killed at any moment" {
     for moment in 0.02 0.05 0.1 0.3 0.7; do
         for command in "up --topology small" "scenario run pg-side-fails --topology small" "down"; do

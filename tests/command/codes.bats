@@ -162,6 +162,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [[ "$output" == "$BATS_TEST_TMPDIR/bad.yaml:"[0-9]* ]]
 }
 
+# bats test_tags=full
 @test "an interrupted scenario run all exits 130, marks the remaining scenarios as not run, and reports no failure" {
     REHOME_HOME="$BATS_TEST_TMPDIR/home" run timeout --preserve-status --signal INT 12 "$REHOME" scenario run all -t small
     echo "$output"

@@ -33,6 +33,7 @@ open_in_spine() {
         "$REHOME_HOME/clusters/small/proc/operator/events.jsonl"
 }
 
+# bats test_tags=full
 @test "^C during kill --for undoes the fault in the process, the fault list and the events" {
     "$REHOME" up --topology small --quiet
     # Run in the foreground: a shell makes its background jobs ignore SIGINT.

@@ -1,7 +1,6 @@
 #!/usr/bin/env bats
 # The ledger of call records after many Peripheral Gateway faults in one cluster, compared with an independent count.
 # REHOME_SEED chooses other traffic.
-# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

@@ -67,6 +67,7 @@ routed() {
 }
 
 # conforms: 43
+# bats test_tags=full
 @test "a call of each kind leaves exactly the expected call records" {
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/byhand.yaml" --quiet --calls-per-second 0
     for agent in $(seq 5003 2 5019); do

@@ -1,7 +1,6 @@
 #!/usr/bin/env bats
 # The interfaces and stored files of each release still work. tests/compat has a folder for each release, which
 # tests/compat/record generated from a build of that release.
-# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper

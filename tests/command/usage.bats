@@ -150,6 +150,7 @@ widest() {
         '[[1,"subscriber-fails"],[2,"pg-side-fails"],[3,"callmanager-fails"],[4,"ctimanager-fails"],[5,"no-control"],[6,"backup-fails"],[7,"publisher-fails"],[8,"quorum-lost"],[9,"private-cut"],[10,"visible-cut"],[11,"both-cut"],[12,"rolling-restart"],[13,"controller-fails"],[14,"controller-gone"],[15,"controller-split"],[16,"link-flaps"]]' ]
 }
 
+# bats test_tags=full
 @test "every scenario can be shown, and each check that its table names can be explained" {
     for name in $("$REHOME" scenario list --json | jq -r '.scenarios[].name'); do
         run --separate-stderr "$REHOME" scenario show "$name" --json
@@ -193,6 +194,7 @@ words() {
     tr -s ' ' '\n' | sort
 }
 
+# bats test_tags=full
 @test "on a terminal a table keeps within its width and cuts no word, in a pipe a row is a line" {
     for command in "scenario list" "scenario show "{1..16}; do
         # shellcheck disable=SC2086
@@ -244,6 +246,7 @@ words() {
     [[ "$output" == *"'raft_serving'"* ]]
 }
 
+# bats test_tags=full
 @test "explain knows every word of the glossary, with its meaning there, and every number of a verdict" {
     # test_explain asks for each word of this list.
     "$REHOME" explain --json | jq -r '.words[] | select(.kind == "glossary") | "\(.word): \(.text)"' >"$BATS_TEST_TMPDIR/listed"
@@ -304,6 +307,7 @@ words() {
     [[ "$output" == *"REHOME_HOME"* ]]
 }
 
+# bats test_tags=full
 @test "explain knows every failure that a CTI client can get, and every number of the released JSON" {
     local word
     [[ "$("$REHOME" explain status 15)" == *"CTI_SERVER_OFFLINE = 15"* ]]
