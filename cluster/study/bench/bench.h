@@ -1,4 +1,4 @@
-/* bench: the measurements. docs/development/performance.md says what each figure counts, from when
+/* bench: the measurements. tests/bench/README.md says what each figure counts, from when
  * to when. */
 #ifndef CLUSTER_STUDY_BENCH_BENCH_H
 #define CLUSTER_STUDY_BENCH_BENCH_H

@@ -99,11 +99,12 @@ def markdown(table: Table) -> str:
     columns = ["row", "what fails", "published outcome", "source"]
     differing = [[*facts(row), test(row), row.differs] for row in table.rows if row.differs]
     missing = [[*facts(row), row.cannot] for row in table.rows if row.cannot]
+    cited = {part.split(" ")[0] for row in table.rows if row.mark != "agrees" for part in row.source.split("; ")}
     return (
         f"\n{score(table)}\n"
         + section("Where rehome differs", [*columns, "design and loss", "in rehome"], differing)
         + section("What cannot be expressed", [*columns, "why"], missing)
-        + section("Sources", ["short", "document"], [list(source) for source in table.sources.items()])
+        + section("Sources", ["short", "document"], [[key, title] for key, title in table.sources.items() if key in cited])
         + "\n"
     )
 
