@@ -66,8 +66,8 @@ routed() {
     phone 1001 answer
 }
 
-# conforms: 43
 # bats test_tags=full
+# conforms: 43
 @test "a call of each kind leaves exactly the expected call records" {
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/byhand.yaml" --quiet --calls-per-second 0
     for agent in $(seq 5003 2 5019); do
