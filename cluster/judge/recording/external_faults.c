@@ -26,10 +26,19 @@ struct watched {
     bool ended;                       /* an ordered fault ended the current run */
     int64_t stopped_us;               /* when an ordered fault last paused it; 0: never */
     uint32_t cuts;                    /* its network faults that are not healed yet */
+    uint64_t missed_by;               /* the peers that have lost it since missed_us */
     uint32_t sessions[PROCS_MAX + 1]; /* open sessions with it, by the peer that logged them */
 };
 
+/* A network fault between two parts of the site. Each is a proc_set. */
+struct sides {
+    uint32_t id;
+    uint64_t parts[2];
+};
+
 struct external_faults {
+    struct sides *sides; /* of the faults that are not healed yet */
+    size_t sides_n, sides_capacity;
     struct watched of[PROCS_MAX + 1];
     struct event *found;
     size_t n, capacity;
@@ -166,8 +175,16 @@ static void apply_link_down(struct external_faults *s, struct watched *w, uint16
     }
 
     /* A process that closes a link in an orderly way is alive, or logs its own stop or restart. */
-    if (e->reason != REASON_STALE_LINK && w->missed_us == 0) {
+    if (e->reason == REASON_STALE_LINK) {
+        return;
+    }
+
+    if (w->missed_us == 0) {
         w->missed_us = e->at.us;
+        w->missed_by = 0;
+    }
+    if (source != 0) {
+        w->missed_by |= proc_set_of(e->proc);
     }
 }
 
@@ -179,12 +196,42 @@ static bool cuts_network(const struct external_faults *s, const struct event *e)
            !fault_event_is_harmless(s->topology, &fault, e->peer);
 }
 
-static void apply_fault(const struct external_faults *s, struct watched *w, const struct event *e)
+/* Put the peer of a fault into its part, or take the peer of a heal out of it. */
+static void note_side(struct external_faults *s, const struct event *e)
+{
+    if (event_fault_id(e) == 0 || !fault_has_parts(event_fault(e))) {
+        return;
+    }
+
+    size_t i = 0;
+    while (i < s->sides_n && s->sides[i].id != event_fault_id(e)) {
+        i++;
+    }
+    if (i == s->sides_n) {
+        s->sides = memory_grow(s->sides, s->sides_n, &s->sides_capacity, sizeof s->sides[0]);
+        s->sides[s->sides_n++] = (struct sides){.id = event_fault_id(e)};
+    }
+
+    struct sides *cut = &s->sides[i];
+    if (e->kind == EVENT_FAULT) {
+        cut->parts[event_fault_part(e)] |= proc_set_of(e->peer);
+        return;
+    }
+
+    cut->parts[0] &= ~proc_set_of(e->peer);
+    cut->parts[1] &= ~proc_set_of(e->peer);
+    if ((cut->parts[0] | cut->parts[1]) == 0) {
+        *cut = s->sides[--s->sides_n];
+    }
+}
+
+static void apply_fault(struct external_faults *s, struct watched *w, const struct event *e)
 {
     const struct fault_row *fault = fault_row(event_fault(e));
 
     if (cuts_network(s, e)) {
         w->cuts++;
+        note_side(s, e);
     }
     if (fault->life == FAULT_LIFE_ENDS && fault->target == FAULT_TARGET_PROCESS) {
         w->ended = true;
@@ -209,6 +256,7 @@ static void apply_to_peer(struct external_faults *s, const struct event *e)
         apply_fault(s, w, e);
     } else if (e->kind == EVENT_HEAL && cuts_network(s, e) && w->cuts > 0) {
         w->cuts--;
+        note_side(s, e);
     }
 }
 
@@ -245,6 +293,25 @@ void external_faults_take(struct external_faults *s, const struct event *e)
     }
 }
 
+/* Whether a network fault explains why the process is lost. A cut does not, if a peer on the
+ * process's own side has lost it too. */
+static bool is_cut_off(const struct external_faults *s, uint16_t proc)
+{
+    const struct watched *w = &s->of[proc];
+    uint32_t sided = 0;
+    uint64_t beyond = 0;
+
+    for (const struct sides *cut = s->sides; cut != NULL && cut < s->sides + s->sides_n; cut++) {
+        for (int part = 0; part < 2; part++) {
+            if (proc_set_has(cut->parts[part], (struct proc_id){proc})) {
+                sided++;
+                beyond |= cut->parts[1 - part];
+            }
+        }
+    }
+    return w->cuts > sided || (sided > 0 && (w->missed_us == 0 || (w->missed_by & ~beyond) == 0));
+}
+
 /* Whether a process failed and did not start again. */
 static bool has_failed(const struct external_faults *s, uint16_t proc, uint64_t away)
 {
@@ -259,8 +326,7 @@ static bool has_failed(const struct external_faults *s, uint16_t proc, uint64_t 
         return went_away;
     }
 
-    /* A process that is still lost has ended, unless a network fault explains the loss. */
-    return (w->missed_us != 0 || went_away) && w->cuts == 0 &&
+    return (w->missed_us != 0 || went_away) && !is_cut_off(s, proc) &&
            !has_live_session(s, w, went_away ? away : 0);
 }
 
@@ -277,6 +343,7 @@ void external_faults_finish(struct external_faults **scan, uint64_t away, struct
 
     *ret_events = s->found;
     *ret_n = s->n;
+    free(s->sides);
     free(s);
     *scan = NULL;
 }

@@ -119,6 +119,29 @@ static void lost(struct proc_id by, enum reason reason, int64_t at_s, int64_t si
     e->value = silent_s * S;
 }
 
+static void cut(struct proc_id whom, int64_t part)
+{
+    ordered(EVENT_FAULT, whom, "partition", 15);
+    events[n - 1].epoch = 1;
+    events[n - 1].value = part;
+}
+
+TEST_WITH(test_external_faults__a_cut_explains_no_loss_on_one_side_of_it, set_up, tear_down)
+{
+    cut(GOOD_ICMA, 1);
+    cut(GOOD_PGA, FAULT_PART_OTHER);
+    cut(GOOD_PGB, FAULT_PART_OTHER);
+    lost(GOOD_ICMA, REASON_TIMEOUT, 16, 0);
+    look();
+    assert_int_equal(found_n, 0);
+
+    free(found);
+    lost(GOOD_PGB, REASON_TIMEOUT, 30, 0);
+    look();
+    assert_int_equal(found_n, 1);
+    assert_int_equal(event_fault(&found[0]), FAULT_CRASH);
+}
+
 static void back(const char *how, int64_t at_s)
 {
     struct event *e = add(EVENT_PROCESS_START, GOOD_PGA, at_s);
