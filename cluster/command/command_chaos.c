@@ -235,6 +235,8 @@ static void choose_kinds(void)
         named = verdict_output_kinds(words.faults, "rehome chaos --faults");
     }
 
+    draw.any_kind = words.faults == NULL;
+
     char left_out[FAULT_COUNT * NAME_LEN] = "";
     char *end = left_out;
     for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
@@ -298,7 +300,8 @@ static void print_left_out_of_hard(void)
     }
     if (run.here) {
         outcome_progress(
-            "a running cluster keeps its raft.snapshot_every, so --hard may see few snapshots");
+            "a running cluster keeps its raft.snapshot_every and its people, so --hard may "
+            "see few snapshots and missed calls");
     }
 }
 

@@ -278,8 +278,7 @@
       "an agent comes to work, or an operator has asked for a state; value: agent; value2: 1 if "  \
       "the agent wants calls from now on")                                                         \
     X(DESKTOP_STATE, desktop_state,                                                                \
-      "a desktop begins or ceases to show its agent as ready, or as logged out; value: agent; "    \
-      "value2: state")                                                                             \
+      "a desktop shows another state of its agent; value: agent; value2: state")                   \
     X(WRITE_DUE, write_due,                                                                        \
       "the workload's schedule calls for a write; value: number of the request, also if it "       \
       "cannot be sent; value2: us since it was due; epoch: the client's timeout in ms")            \
@@ -300,7 +299,14 @@
       "request; value2: 1 for a local read")                                                       \
     X(FORWARD_READ_ANSWERED, forward_read_answered,                                                \
       "this node answers forward_read_asked; text: number=to; value: number of the request; "      \
-      "value2: 1 for a local read; epoch: the index that it has read; reason: why it failed")
+      "value2: 1 for a local read; epoch: the index that it has read; reason: why it failed")      \
+    X(ACTS_LOGGED, acts_logged, "a fleet logs every act of its people from now on")                \
+    X(PERSON_ACTED, person_acted,                                                                  \
+      "a person dials or hangs up; value: the button; text: the number; reason: abandoned, if a "  \
+      "caller gives up")                                                                           \
+    X(AGENT_ASKED, agent_asked,                                                                    \
+      "an agent asks for a change of state; value: agent; value2: the request")                    \
+    X(PHONE_TAKEN, phone_taken, "an operator presses the buttons of a phone until it is idle")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -106,6 +106,9 @@
     X(TALK_OVER, talk_over, value, dialog, HEX)                             \
     X(KEY_REFUSED, key_refused, value, key, KEY)                            \
     X(KEY_TAKEN, key_taken, value, key, KEY)                                \
+    X(PERSON_ACTED, person_acted, value, key, KEY)                          \
+    X(AGENT_ASKED, agent_asked, value, agent, AGENT)                        \
+    X(AGENT_ASKED, agent_asked, value2, asked_for, AGENT_REQUEST)           \
     X(KEY_PRESSED, key_pressed, value, key, KEY)                            \
     X(CALL_FORWARDED, call_forwarded, value, hops, NUMBER)                  \
     X(MEDIA_BEGIN, media_begin, value, with, DEVICE)                        \
@@ -202,6 +205,7 @@
 #define EVENT_FORM_ENDPOINT(F, ...)     F(struct endpoint, endpoint_unpack(v), __VA_ARGS__)
 #define EVENT_FORM_ENUM(F, name, ...)   F(enum name, (enum name)v, __VA_ARGS__)
 #define EVENT_FORM_AGENT_STATE(F, ...)  EVENT_FORM_ENUM(F, agent_state, __VA_ARGS__)
+#define EVENT_FORM_AGENT_REQUEST(F, ...) EVENT_FORM_ENUM(F, agent_request, __VA_ARGS__)
 #define EVENT_FORM_BALLOT(F, ...)       EVENT_FORM_ENUM(F, ballot, __VA_ARGS__)
 #define EVENT_FORM_DEVICE_STATE(F, ...) EVENT_FORM_ENUM(F, device_state, __VA_ARGS__)
 #define EVENT_FORM_KEY(F, ...)          EVENT_FORM_ENUM(F, key, __VA_ARGS__)
@@ -263,7 +267,8 @@ static inline struct agent_id event_agent(const struct event *e)
 
 static inline enum key event_key(const struct event *e)
 {
-    ASSERT(e->kind == EVENT_KEY_PRESSED || e->kind == EVENT_KEY_TAKEN);
+    ASSERT(e->kind == EVENT_KEY_PRESSED || e->kind == EVENT_KEY_TAKEN ||
+           e->kind == EVENT_PERSON_ACTED);
     return (enum key)e->value;
 }
 

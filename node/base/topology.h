@@ -166,6 +166,7 @@ struct topology_traffic {
     uint32_t hold_percent;       /* of agent calls */
     uint32_t transfer_percent;   /* of agent calls; half of them blind */
     uint32_t conference_percent; /* of agent calls */
+    uint32_t fickle_percent;     /* of callers, and of calls that ring at agents (fickle.h) */
 };
 
 /* Behaviour on which the published sources disagree (docs/reference/policies.md). */

@@ -292,6 +292,10 @@ static void check_traffic(struct check *c)
                  "hold, transfer and conference together are %llu percent of the calls",
                  (unsigned long long)sum);
     }
+    if (t->fickle_percent > 100) {
+        COMPLAIN(c, AT(c, "traffic.fickle_percent"), "for example 10",
+                 "fickle_percent must be from 0 to 100");
+    }
 }
 
 static void check_network(struct check *c, const char *key, const char *text)

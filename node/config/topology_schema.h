@@ -128,6 +128,8 @@
     X("traffic", "hold_percent", "the share of calls that agents put on hold")                    \
     X("traffic", "transfer_percent", "the share of calls that agents try to transfer")            \
     X("traffic", "conference_percent", "the share of calls in which agents try a conference")     \
+    X("traffic", "fickle_percent",                                                                \
+      "the share of callers who hang up at any moment, and of calls that agents let ring")        \
     X("", "policies",                                                                             \
       "behaviour that differs between Cisco's releases (docs/reference/policies.md)")             \
     X("policies", "fallback", "how devices go home when their server is back")                    \

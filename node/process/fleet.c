@@ -391,6 +391,7 @@ static void fleet_start(void *self, struct instant now)
     const struct topology *t = f->topology;
     f->now = now;
     f->env.started = now;
+    world_trace(f->world, &(struct event){.kind = EVENT_ACTS_LOGGED});
 
     f->world->listen(f->world->context, LINK_OPERATOR, true);
     for (uint32_t i = 0; i < t->procs_n; i++) {

@@ -102,6 +102,10 @@ static void finish_ended(struct fleet *f, struct fleet_wait *w, const struct not
 /* The phone's simulated user and its agent press no key until the phone is idle again. */
 static void take_over(struct fleet *f, struct phone *p)
 {
+    if (!p->person.by_hand) {
+        world_trace(f->world,
+                    &(struct event){.kind = EVENT_PHONE_TAKEN, .device = p->station.device});
+    }
     p->person.by_hand = true;
 
     struct agent *a = fleet_agent_at(f, p->station.device);

@@ -234,6 +234,24 @@ void call_leg_apply(struct call_leg *leg, struct station_env *env, struct instan
                                              .incoming = leg->incoming});
 }
 
+void call_leg_trace_dial(struct station_env *env, struct device_id device, const char *number)
+{
+    struct event e = {.kind = EVENT_PERSON_ACTED, .device = device, .value = KEY_DIAL};
+    strcpy(e.text, number);
+    station_env_trace(env, &e);
+}
+
+void call_leg_trace_hangup(const struct call_leg *leg, struct station_env *env,
+                           struct device_id device, enum reason reason)
+{
+    struct event e = {.kind = EVENT_PERSON_ACTED,
+                      .device = device,
+                      .call = leg->call,
+                      .reason = reason,
+                      .value = KEY_HANGUP};
+    station_env_trace(env, &e);
+}
+
 void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
                     struct leg_entry *ret_record)
 {

@@ -56,6 +56,10 @@ void call_leg_preserve(struct call_leg *leg, struct station_env *env, struct dev
  * silent. A real phone may be muted or on hold, so its silence ends only a preserved leg, which no
  * CallManager would end. */
 bool call_leg_media(struct call_leg *leg, const struct media_report *report);
+/* Log what a person does. A node may not have given the leg a call yet. */
+void call_leg_trace_dial(struct station_env *env, struct device_id device, const char *number);
+void call_leg_trace_hangup(const struct call_leg *leg, struct station_env *env,
+                           struct device_id device, enum reason reason);
 /* Fill in the leg's call log entry as of `now`. */
 void call_leg_entry(const struct call_leg *leg, struct device_id device, struct instant now,
                     struct leg_entry *ret_record);

@@ -34,6 +34,7 @@ ADDED = {
     "read": "local",
     "client_timeout": "200ms",
     "snapshot_every": "40",
+    "fickle_percent": "10",
     "partition": "[islands]",
     "needs": "[majority]",
     "table": "[{test: a test, action: an action, expected: a hope, result: REG-1}]",

@@ -26,6 +26,7 @@ struct chaos_options {
     int64_t duration_us;
     uint32_t faults; /* up to SCENARIO_ENTRIES_MAX; fewer if they do not all fit */
     bool lose_quorum;
+    bool any_kind; /* the user named no kinds */
 };
 
 /* The kinds of fault for which this site has a target. */

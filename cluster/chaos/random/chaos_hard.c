@@ -458,7 +458,7 @@ static void draw_single(struct hard *h, enum proc_kind of, enum fault_kind kind)
 }
 
 /* Put the single faults ahead of the others. They are drawn last, so that a seed keeps those. */
-static void open_with_singles(struct hard *h)
+static void open_with_singles(struct hard *h, bool replaces)
 {
     struct scenario *s = h->scenario;
     struct scenario_entry *others = s->faults;
@@ -477,6 +477,11 @@ static void open_with_singles(struct hard *h)
         }
     }
 
+    if (replaces) {
+        add(h, entry_of(FAULT_REPLACE, draw_busy(h, PROC_NODE), ""), beats(h, 2, 3));
+        h->at_us = h->end_us + chaos_draw_calm_us(&h->topology->timers);
+    }
+
     const int64_t delay_us = s->faults_count > 0 ? h->at_us : 0;
     for (struct scenario_entry *e = others; e < others + others_n; e++) {
         scenario_entries_time(scenario_entries_us(e->at) + delay_us, e->at);
@@ -486,6 +491,12 @@ static void open_with_singles(struct hard *h)
 }
 
 /* -- A run. -- */
+
+/* The two others of three voters keep the log while the third is empty. */
+static bool may_replace(const struct chaos_options *o)
+{
+    return o->any_kind && members_count(members_first(o->topology).voters) >= 3;
+}
 
 static struct hard begin(const struct topology *t, uint64_t seed, uint32_t kinds,
                          struct scenario *s)
@@ -517,6 +528,8 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
     /* So few entries that a node needs a snapshot after two or three seconds away. */
     s->snapshot_every = (uint32_t)rand_between(&h.rand, 24, 40);
 
+    s->fickle_percent = CHAOS_HARD_FICKLE_PERCENT;
+
     /* A fault that waited longer would spoil the next pattern. */
     snprintf(s->when[0].within, sizeof s->when[0].within, "5s");
 
@@ -538,7 +551,7 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
         from_us = h.at_us + h.topology->timers.live_bound.us;
     }
 
-    open_with_singles(&h);
+    open_with_singles(&h, may_replace(options));
 }
 
 void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)

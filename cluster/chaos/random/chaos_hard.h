@@ -10,16 +10,18 @@
  * so that LIVE-2 judges the time in which it lasts, and LIVE-1 or LIVE-2 the recovery from it.
  *
  * Before the first round come three single faults, with calm around each: of the phones' node, the
- * active PG side and a controller side. Only there can the checks enforce every bound.
+ * active PG side and a controller side. Only there can the checks enforce every bound. Then one
+ * member is replaced, unless the user has named the kinds.
  *
- * The random numbers are a stream of their own, and only the kinds that were asked for are used. */
+ * The random numbers are a stream of their own. */
 #ifndef CLUSTER_CHAOS_RANDOM_CHAOS_HARD_H
 #define CLUSTER_CHAOS_RANDOM_CHAOS_HARD_H
 
 #include "cluster/chaos/random/chaos_draw.h"
 
-#define CHAOS_HARD_SEED_EVERY 5 /* the seeds of `rehome sim` that this divides are hard */
-#define CHAOS_HARD_NAMES_LEN  1024
+#define CHAOS_HARD_SEED_EVERY     5  /* the seeds of `rehome sim` that this divides are hard */
+#define CHAOS_HARD_FICKLE_PERCENT 10 /* also in every seed of `rehome sim` */
+#define CHAOS_HARD_NAMES_LEN      1024
 
 /* Turn the result of chaos_draw into a hard run. */
 void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct scenario *s);

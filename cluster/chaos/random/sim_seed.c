@@ -50,6 +50,7 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
     if (whole == NULL) {
         ret->drawn = chaos_draw_with_site(seed, s->profile, s->kinds);
         ret->drawn->site.islands = s->islands;
+        ret->drawn->fickle_percent = CHAOS_HARD_FICKLE_PERCENT;
         if (seed % CHAOS_HARD_SEED_EVERY == 0 && s->kinds != 0) {
             chaos_hard_add_to_seed(seed, s->kinds, ret->drawn);
         } else {

@@ -276,6 +276,7 @@ static int load(struct scenario_sim *s)
         if (o->scenario->snapshot_every != 0) {
             s->cluster.topology.raft.snapshot_every = o->scenario->snapshot_every;
         }
+        s->cluster.topology.traffic.fickle_percent = o->scenario->fickle_percent;
         if (o->scenario->partition != NULL) {
             s->cluster.topology.policies.partition = o->scenario->partition[0];
         }
@@ -287,6 +288,7 @@ static int load(struct scenario_sim *s)
                                      .seed = o->seed,
                                      .seed_set = true,
                                      .snapshot_every = o->scenario->snapshot_every,
+                                     .fickle_percent = o->scenario->fickle_percent,
                                      .partition = o->scenario->partition,
                                      .witness = scenario_needs_witness(o->scenario)};
     const char *name = o->topology != NULL ? o->topology : o->scenario->topology;

@@ -327,6 +327,7 @@ struct scenario {
     char client_timeout[FAULT_PARAMS_LEN]; /* of the workload; "": the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;
+    uint32_t fickle_percent; /* replaces that of the topology's traffic, unless it is 0 */
     /* What a person did in the classroom, in the order of time. The steps above end where the first
      * action begins. */
     struct scenario_step *actions;

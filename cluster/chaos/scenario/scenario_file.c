@@ -92,6 +92,7 @@ static const cyaml_schema_value_t promise_schema = {
                      scenario_steps_reads, COUNT(scenario_steps_reads)),  \
     CYAML_FIELD_STRING("client_timeout", MAYBE, struct scenario, client_timeout, 1), \
     CYAML_FIELD_UINT("snapshot_every", MAYBE, struct scenario, snapshot_every), \
+    CYAML_FIELD_UINT("fickle_percent", MAYBE, struct scenario, fickle_percent), \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
     LIST(needs, MAYBE, word_schema, 8),                                   \
     CYAML_FIELD_STRING("target", frame, struct scenario, target, 1),      \
@@ -516,6 +517,10 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
     judge_delay(f, "raft_latency", s->raft_latency);
     judge_delay(f, "link_latency", s->link_latency);
     judge_delay(f, "link_jitter", s->link_jitter);
+    if (s->fickle_percent > 100) {
+        yaml_file_complain(f, yaml_file_at(f, "fickle_percent"), "for example 10",
+                           "fickle_percent must be from 0 to 100");
+    }
     if (has_key(f, "snapshot_every") &&
         (s->snapshot_every == 0 || s->snapshot_every > SCENARIO_SITE_SNAPSHOT_MAX)) {
         yaml_file_complain(f, yaml_file_at(f, "snapshot_every"), NULL,

@@ -18,6 +18,7 @@
 enum form {
     FORM_NUMBER,
     FORM_AGENT,
+    FORM_AGENT_REQUEST,
     FORM_AGENT_STATE,
     FORM_BALLOT,
     FORM_CALL,
@@ -97,6 +98,8 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
         return "?";
     case FORM_DEVICE:
         return topology_device(t, (struct device_id){u}, device) ? device->name : "?";
+    case FORM_AGENT_REQUEST:
+        return agent_request_text((enum agent_request)u);
     case FORM_AGENT_STATE:
         return agent_state_text((enum agent_state)u);
     case FORM_DEVICE_STATE:

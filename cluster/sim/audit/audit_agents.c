@@ -207,7 +207,8 @@ void audit_agents_look(struct audit *a, const struct fleet *f, const struct agen
     const struct audit_user *user = user_of(a, f, agent);
     const bool has_plan = agent->leg == LEG_HOLDING ||
                           (agent->leg == LEG_CONNECTED && agent->plan != AGENT_PLAN_TALK);
-    const bool waits = agent->leg == LEG_RINGING || (has_plan && !user->hindered);
+    const bool answers = agent->leg == LEG_RINGING && !agent->lets_ring;
+    const bool waits = answers || (has_plan && !user->hindered);
     audit_rule_soon(c, AUDIT_CLEAR, consults == call_id_some(agent->consult),
                     "an agent is wrong about consulting");
     audit_rule_soon(c, AUDIT_CLEAR, !waits || user->awaits || audit_voice_is_set(agent->phone_at),

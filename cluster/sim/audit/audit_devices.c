@@ -114,7 +114,7 @@ static void check_caller(struct audit *a, struct audit_case c, const struct flee
     const struct audit_before *b = &a->voice->before;
     const bool talks = call_leg_established(&channel->leg);
 
-    if (talks == call_leg_established(&b->leg)) {
+    if (talks == call_leg_established(&b->leg) || channel->fickle) {
         audit_rule_always(c, channel->hangup_at.us == b->hangup_at.us,
                           "a caller changes the time to hang up");
     } else if (talks) {
@@ -154,7 +154,7 @@ static void check_person(struct audit *a, struct audit_case c, const struct flee
                           "a called person will hang up first");
     } else if (!leg->incoming) {
         audit_rule_always(c,
-                          call_leg_established(was)
+                          call_leg_established(was) || person->fickle
                               ? person->hangup_at.us == a->voice->before.hangup_at.us
                               : ends_it,
                           "a person talks for a wrong time");

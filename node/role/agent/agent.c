@@ -1,6 +1,7 @@
 #include "node/role/agent/agent.h"
 
 #include "node/base/design.h"
+#include "node/base/fickle.h"
 #include "node/role/agent/cti_client.h"
 
 #include <string.h>
@@ -205,6 +206,15 @@ static void consult_moved(struct agent *a, struct instant now, enum leg state)
     a->consult_leg = state;
 }
 
+static void plan_answer(struct agent *a, const struct topology_traffic *t, struct instant now)
+{
+    a->phone_at = instant_add(now, cti_client_draw(a, t->ring_mean));
+    a->lets_ring = fickle_draw(&a->rand, t);
+    if (a->lets_ring) {
+        a->phone_at = INSTANT_NEVER;
+    }
+}
+
 static void call_moved(struct agent *a, const struct agent_env *env, struct instant now,
                        enum leg state)
 {
@@ -212,7 +222,7 @@ static void call_moved(struct agent *a, const struct agent_env *env, struct inst
     a->leg = state;
 
     if (state == LEG_RINGING && was != LEG_RINGING) {
-        a->phone_at = instant_add(now, cti_client_draw(a, env->topology->traffic.ring_mean));
+        plan_answer(a, &env->topology->traffic, now);
     } else if (established(state) && !established(was)) {
         plan_call(a, env, now);
     } else if (state == LEG_HOLDING && was == LEG_CONNECTED && a->plan == AGENT_PLAN_HOLD) {

@@ -76,6 +76,7 @@ struct agent {
     bool incoming;
     bool late;      /* a failure may have taken the wrap-up of `last` */
     bool hands_off; /* the call is preserved or an operator controls it: press no keys */
+    bool lets_ring; /* the agent will not answer the call that rings */
     enum agent_plan plan;
     uint32_t step; /* of the plan: 0 not begun, 1 held or consulting, 2 answered, 3 completing */
     uint32_t wrapups;

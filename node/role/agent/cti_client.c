@@ -99,6 +99,11 @@ void cti_client_link_down(struct agent *a, struct agent_env *env, struct instant
 static void ask(struct agent *a, struct agent_env *env, struct instant now,
                 enum agent_request request)
 {
+    world_trace(env->world, &(struct event){.kind = EVENT_AGENT_ASKED,
+                                            .device = a->device,
+                                            .value = a->id.v,
+                                            .value2 = request});
+
     env->msg.desktop_request =
         (struct msg_desktop_request){.agent = a->id, .request = request, .device = a->device};
     send(a, env, MSG_DESKTOP_REQUEST);
@@ -176,15 +181,12 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
     }
 }
 
-/* The PG logs every state. The fleet logs those that tell whether the agent could get a call. */
 static void trace_state(const struct agent *a, const struct agent_env *env, enum agent_state to)
 {
-    if (a->state == AGENT_STATE_READY || to == AGENT_STATE_READY || to == AGENT_STATE_LOGGED_OFF) {
-        world_trace(env->world, &(struct event){.kind = EVENT_DESKTOP_STATE,
-                                                .device = a->device,
-                                                .value = a->id.v,
-                                                .value2 = to});
-    }
+    world_trace(env->world, &(struct event){.kind = EVENT_DESKTOP_STATE,
+                                            .device = a->device,
+                                            .value = a->id.v,
+                                            .value2 = to});
 }
 
 /* The agent is logged out, because its phone was lost. */

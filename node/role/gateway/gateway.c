@@ -1,5 +1,6 @@
 #include "node/role/gateway/gateway.h"
 
+#include "node/base/fickle.h"
 #include "node/base/ingress.h"
 #include "node/base/valid.h"
 #include "node/role/gateway/trunk.h"
@@ -285,7 +286,7 @@ static void update_caller(struct gateway *g, const struct station_env *env, stru
 {
     const struct topology_traffic *t = &env->topology->traffic;
     bool is_established = call_leg_established(&c->leg);
-    if (is_established == was_established) {
+    if (is_established == was_established || c->fickle) {
         return;
     }
 
@@ -429,8 +430,10 @@ void gateway_tick(struct gateway *g, struct station_env *env, struct instant now
     for (; c != NULL; c = channels_find_due(g, c + 1, now)) {
         if (instant_reached(now, c->hangup_at)) {
             ASSERT(c->leg.state != LEG_IDLE || c->kept);
-            bool answered = c->leg.answer.us != INSTANT_NEVER.us;
-            hang_up(g, env, now, c, answered ? REASON_HUNG_UP : REASON_ABANDONED);
+            const bool answered = c->leg.answer.us != INSTANT_NEVER.us;
+            const enum reason reason = answered ? REASON_HUNG_UP : REASON_ABANDONED;
+            call_leg_trace_hangup(&c->leg, env, device_of(g), reason);
+            hang_up(g, env, now, c, reason);
         } else {
             trunk_tick(g, env, now, c);
             channels_changed(g, c);
@@ -475,6 +478,8 @@ enum reason gateway_call(struct gateway *g, struct station_env *env, struct inst
 
     g->called++;
     c->hangup_at = instant_add(now, draw(g, env->topology->traffic.patience));
+    c->fickle = fickle_caller(&g->station.rand, &env->topology->traffic, now, &c->hangup_at);
+    call_leg_trace_dial(env, device_of(g), number);
     if (g->design->trunk) {
         trunk_call(g, env, now, c, number, ani);
         channels_changed(g, c);

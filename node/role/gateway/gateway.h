@@ -20,6 +20,7 @@ struct gateway_channel {
     bool orphaned;            /* its own CallManager was lost, not only the other party's */
     /* The next four are those of a trunk. */
     struct instant dial_at; /* when it dials again: after no answer, or after a pause */
+    bool fickle;            /* the caller keeps `hangup_at`, also if the call is answered */
     bool kept;              /* the caller has no leg now, and waits at a CVP server */
     uint8_t tried;          /* a bit for each member of the group that failed this caller */
     uint8_t cvp;            /* the bit of the caller's CVP server (ingress.h); 0: none */

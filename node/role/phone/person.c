@@ -1,6 +1,7 @@
 #include "node/role/phone/person.h"
 
 #include "node/base/err.h"
+#include "node/base/fickle.h"
 
 #define TRY_PERCENT 50 /* the share of people who press a feature key in a preserved call */
 
@@ -20,6 +21,7 @@ void person_dialled(struct person *p, struct rand_state *r, const struct topolog
                     struct instant now)
 {
     p->hangup_at = instant_add(now, person_draw(r, t->patience));
+    p->fickle = fickle_caller(r, t, now, &p->hangup_at);
 }
 
 void person_rings(struct person *p, struct rand_state *r, const struct topology_traffic *t,
@@ -32,7 +34,12 @@ void person_connected(struct person *p, struct rand_state *r, const struct topol
                       struct instant now, bool incoming)
 {
     p->answer_at = INSTANT_NEVER;
-    p->hangup_at = incoming ? INSTANT_NEVER : instant_add(now, person_draw(r, t->talk_mean));
+    if (incoming) {
+        p->hangup_at = INSTANT_NEVER;
+        p->fickle = false;
+    } else if (!p->fickle) {
+        p->hangup_at = instant_add(now, person_draw(r, t->talk_mean));
+    }
 }
 
 void person_preserved(struct person *p, struct rand_state *r, const struct topology_traffic *t,

@@ -12,6 +12,7 @@
 struct person {
     bool by_hand;    /* an operator controls the phone until it is idle again */
     bool sip_caller; /* a SIP device called, and is still the other party */
+    bool fickle;     /* the caller keeps `hangup_at`, also if the call is answered */
     struct instant answer_at;
     struct instant try_at; /* when to press `try_key`, which a preserved call must refuse */
     enum key try_key;

@@ -480,6 +480,7 @@ enum reason phone_dial(struct phone *p, struct station_env *env, struct instant 
 
     p->lines = call_leg_next_line(p->lines);
     call_leg_begin(&p->legs[0], now, p->station.owner, p->lines, false, p->number, number);
+    call_leg_trace_dial(env, device_of(p), number);
     person_dialled(&p->person, &p->station.rand, &env->topology->traffic, now);
     if (p->srst.on) {
         p->legs[0].server = env->topology->phones[device_of(p).v - 1].fleet;
@@ -508,14 +509,17 @@ static enum reason hang_up(struct phone *p, struct station_env *env, struct inst
         return REASON_NO_CALL;
     }
 
+    const bool abandoned = !leg->incoming && leg->answer.us == INSTANT_NEVER.us;
+    const enum reason reason = abandoned ? REASON_ABANDONED : REASON_HUNG_UP;
+    call_leg_trace_hangup(leg, env, device_of(p), reason);
+
     bool served = p->station.state == STATION_REGISTERED &&
                   proc_id_eq(leg->server, p->station.owner) && call_id_some(leg->call);
     if (served || p->srst.on) {
         send_key(p, env, leg->call, KEY_HANGUP, "");
     }
 
-    bool abandoned = !leg->incoming && leg->answer.us == INSTANT_NEVER.us;
-    end_leg(p, env, now, leg, abandoned ? REASON_ABANDONED : REASON_HUNG_UP);
+    end_leg(p, env, now, leg, reason);
     return REASON_NONE;
 }
 

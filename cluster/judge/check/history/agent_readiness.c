@@ -32,6 +32,17 @@ static bool concerns_desk(const struct event *e)
     }
 }
 
+/* A state of a call or a wrap-up matters only if it ends READY. */
+static bool is_detail(const struct desk *d, const struct event *e)
+{
+    if (e->kind != EVENT_DESKTOP_STATE || d->spell.ready) {
+        return false;
+    }
+
+    const enum agent_state state = event_desktop_state_state(e);
+    return state != AGENT_STATE_READY && state != AGENT_STATE_LOGGED_OFF;
+}
+
 static void allow(struct desk *d, const struct event *e, int64_t us)
 {
     d->spell.due = max(d->spell.due, e->at.us + us);
@@ -89,7 +100,7 @@ static void find_spells(const struct history *h, const struct topology_agent *ag
 
     for (uint32_t i = 0; i < row.n; i++) {
         const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, agent->phone) || !concerns_desk(e) ||
+        if (!device_id_eq(e->device, agent->phone) || !concerns_desk(e) || is_detail(&d, e) ||
             history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
