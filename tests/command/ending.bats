@@ -92,7 +92,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 
     run -1 "$REHOME" check "my run" --junit out.xml
     told_alike
-    [[ "${lines[1]}" == "REG-4: "*"One case was at "*" into the run, "*" after sub1 was killed." ]]
+    [[ "${lines[1]}" == "REG-4: "*"The first case was at "*" into the run, "*" after sub1 was killed." ]]
     follow evidence >events
     [ "$(wc -l <events)" = 15 ]
     tail -n 5 events | grep state_hash
@@ -113,7 +113,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     sqlite3 "my run/run.db" "UPDATE event SET kind = 'register_sent' WHERE kind = 'registered' AND epoch > 1 AND device = 'SEP000000000059'"
     run -1 "$REHOME" check "my run"
     output=$(grep -A 1 '^HOME-1' <<<"$output")
-    [[ "$output" == *": 1 of 64 devices of sub1 did not move in time"*"One case was phone 1059, "* && "$output" != *" 0 "* ]]
+    [[ "$output" == *": 1 of 64 devices of sub1 did not move in time"*"The first case was phone 1059, "* && "$output" != *" 0 "* ]]
     follow evidence >events
     [[ "$(wc -l <events)" -le 15 && "$(grep -c SEP000000000059 events)" = "$(wc -l <events)" ]]
 }

@@ -26,7 +26,7 @@ rehome_library(check PURE
         history/verdict.c
         history/pg_windows.c
         invariant/agreement.c
-        invariant/arrival.c
+        invariant/acts.c
         invariant/check_agent.c
         invariant/check_answer.c
         invariant/check_call.c
@@ -56,6 +56,12 @@ rehome_library(check PURE
         invariant/client_facts.c
         invariant/linear.c
         invariant/operations.c
+        invariant/service.c
+        invariant/service_arrival.c
+        invariant/service_audio.c
+        invariant/service_causes.c
+        invariant/service_desktops.c
+        invariant/service_effects.c
         invariant/writes.c
         ledger/custody.c
         ledger/duplicates.c

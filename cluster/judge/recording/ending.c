@@ -7,7 +7,10 @@
 #include "cluster/judge/recording/exercised_json.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/summary.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* A promise may repeat the result of an invariant. The two count as the invariant. */
@@ -63,29 +66,62 @@ static void add_reason(json_t *reasons, json_t *reason)
     json_array_append_new(reasons, reason);
 }
 
+struct place {
+    enum rank rank;
+    int64_t at_us; /* of the check's first violation */
+    size_t nth;
+};
+
+/* The earliest violation is the most likely cause of the others. */
+static int by_rank_and_time(const void *a, const void *b)
+{
+    const struct place *x = a;
+    const struct place *y = b;
+    if (x->rank != y->rank) {
+        return compare(x->rank, y->rank);
+    }
+    return x->at_us != y->at_us ? compare(x->at_us, y->at_us)
+                                : compare((int64_t)x->nth, (int64_t)y->nth);
+}
+
+/* The results that are told, in their order. The caller frees them. */
+static struct place *order_reasons(const struct judged *j, size_t *ret_n)
+{
+    struct place *all = memory_new(j->results_n + 1, sizeof *all);
+    size_t n = 0;
+
+    for (size_t i = 0; i < j->results_n; i++) {
+        const struct check_result *r = &j->results[i];
+        const bool timed = r->verdict == VERDICT_FAIL && r->example.at_us != 0;
+        if (rank_of(j, r) != RANK_NONE && !is_told_by_another(j, r)) {
+            all[n++] = (struct place){rank_of(j, r), timed ? r->example.at_us : HISTORY_FOREVER, i};
+        }
+    }
+
+    qsort(all, n, sizeof *all, by_rank_and_time);
+    *ret_n = n;
+    return all;
+}
+
 static void add_reasons(const struct judged *j, json_t *ending)
 {
     json_t *reasons = json_array();
     json_t *also = json_string("");
     bool quoted = false;
 
-    for (enum rank rank = 0; rank < RANK_NONE; rank++) {
-        for (size_t i = 0; i < j->results_n; i++) {
-            if (rank_of(j, &j->results[i]) != rank || is_told_by_another(j, &j->results[i])) {
-                continue;
-            }
-
-            if (json_array_size(reasons) < ENDING_REASONS_MAX) {
-                const bool quotes = !quoted && rank != RANK_USER;
-                add_reason(reasons, ending_reason_json(j, i, quotes));
-                quoted = quoted || quotes;
-            } else {
-                json_text_add(also, "%s %s",
-                              json_string_length(also) == 0 ? "Also not passed:" : ",",
-                              j->results[i].id);
-            }
+    size_t n = 0;
+    struct place *all = order_reasons(j, &n);
+    for (const struct place *p = all; p < all + n; p++) {
+        if (json_array_size(reasons) < ENDING_REASONS_MAX) {
+            const bool quotes = !quoted && p->rank != RANK_USER;
+            add_reason(reasons, ending_reason_json(j, p->nth, quotes));
+            quoted = quoted || quotes;
+        } else {
+            json_text_add(also, "%s %s", json_string_length(also) == 0 ? "Also not passed:" : ",",
+                          j->results[p->nth].id);
         }
     }
+    free(all);
 
     json_object_set_new(ending, "reasons", reasons);
     json_object_set_new(ending, "also", also);

@@ -163,7 +163,7 @@ static void add_example(struct telling *t)
         return;
     }
 
-    json_text_add(t->text, " One case was");
+    json_text_add(t->text, " The first case was");
     if (has_device) {
         json_text_add(t->text, " %s", check_device_text(t->h, e->device, device));
     }

@@ -79,6 +79,16 @@ static void find_servers(const struct history *h, struct calm_period *p)
     }
 }
 
+static bool logs_acts(const struct history *h, int64_t at)
+{
+    PROC_SET_EACH (fleet, design_kind(h->topology, PROC_FLEET)) {
+        if (last_in_life(h, EVENT_ACTS_LOGGED, fleet, at) == NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* -- What ends a calm period. -- */
 
 static bool is_route_point(const struct history *h, struct device_id device)
@@ -201,6 +211,7 @@ void calm_find(const struct history *h, struct calm *ret_calm)
                                 .until = all.at[i].from - margin_us};
         if (p.from < p.until && expected_service_has_revision(h, LOGGED_SINCE, p.from)) {
             find_servers(h, &p);
+            p.acts = logs_acts(h, p.from);
             ret_calm->periods[ret_calm->n++] = p;
         }
         since = max(since, all.at[i].until);

@@ -14,6 +14,7 @@ struct calm_period {
     int64_t from, until;
     uint64_t nodes; /* that run a CallManager, and hold a lease */
     uint64_t sides; /* active PG sides with such a node, their desktop servers and a router */
+    bool acts;      /* every fleet logs all acts of its people, as since 1.4.0 */
 };
 
 struct calm {

@@ -135,10 +135,20 @@ struct check_example check_example_of(const struct event *e)
         .at_us = e->at.us, .proc = e->proc, .device = e->device, .call = e->call};
 }
 
+bool check_note(struct check_example *example, struct check_example found)
+{
+    if (example->at_us != 0 && example->at_us <= found.at_us) {
+        return false;
+    }
+
+    *example = found;
+    return true;
+}
+
 bool check_note_if(struct check_example *example, bool violates, const struct event *e)
 {
-    if (violates && example->at_us == 0) {
-        *example = check_example_of(e);
+    if (violates) {
+        (void)check_note(example, check_example_of(e));
     }
     return violates;
 }

@@ -65,7 +65,10 @@ __attribute__((format(printf, 2, 3))) void check_if_failed(struct check_result *
 const char *check_device_text(const struct history *h, struct device_id id,
                               char ret[CHECK_DEVICE_LEN]);
 struct check_example check_example_of(const struct event *e);
-/* Returns `violates`. The first event that does becomes the example. */
+/* Keep the earlier of two examples, whatever the order in which a judge finds them. Returns whether
+ * that is the new one. */
+bool check_note(struct check_example *example, struct check_example found);
+/* Returns `violates`. The earliest event that does becomes the example. */
 bool check_note_if(struct check_example *example, bool violates, const struct event *e);
 /* fail if `bad`, pass if `good`, else inconclusive. */
 enum verdict check_verdict_of(uint64_t good, uint64_t bad);

@@ -401,7 +401,9 @@ struct check_gaps check_call_gaps(const struct history *h)
             t.longest_us = gap;
             t.worst = leg;
         }
-        t.bad += gap > most;
+        if (gap > most && (t.bad++ == 0 || leg->begin_us < t.first->begin_us)) {
+            t.first = leg;
+        }
     }
 
     return t;
@@ -448,7 +450,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
     }
     if (t.bad > 0 && t.worst != NULL) {
         ret->example = (struct check_example){
-            .at_us = t.worst->begin_us, .device = t.worst->device, .call = t.worst->call};
+            .at_us = t.first->begin_us, .device = t.first->device, .call = t.first->call};
         check_report(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
                      (unsigned long long)t.bad, (unsigned long long)t.judged,
                      (long long)(t.longest_us / 1000),
@@ -510,7 +512,7 @@ void check_call_2(const struct history *h, struct check_result *ret)
             }
             if (later->kind == EVENT_CALL_STATE && call_id_eq(later->call, e->call) &&
                 is_feature(event_call_state_leg(later))) {
-                ret->example = check_example_of(later);
+                (void)check_note(&ret->example, check_example_of(later));
                 bad++;
             }
         }

@@ -7,23 +7,37 @@
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/service.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define TYPE_ROUTED 2 /* the PeripheralCallType */
 
+/* The CallDispositions. */
+enum {
+    ABANDONED_IN_NETWORK = 1,
+    ABANDONED_IN_QUEUE = 2,
+    ABANDONED_RING = 3,
+    DROP_NO_ANSWER = 10,
+    HANDLED = 13,
+    HANDLED_OTHER = 14,
+    RING_NO_ANSWER = 19
+};
+
 struct content {
     const struct history *h;
     struct calm calm;
     int64_t slack_us; /* between a time at the phone and the same time in a record */
-    uint64_t right, callers, numbers, agents, times, wrapups, shared;
+    uint64_t right, callers, numbers, agents, times, wrapups, dispositions, shared;
     struct check_example example;
+    char first[CHECK_TITLE_LEN]; /* what was expected and found in the example */
 };
 
 /* The leg that began the call, if the call had at most two legs and never changed; else NULL. */
@@ -188,34 +202,121 @@ static bool has_wrapup(const struct content *c, const struct history_row *row,
     return strcmp(row->wrapup, leg->wrapup) == 0;
 }
 
+/* -- How the leg ended. -- */
+
+/* Whether somebody pressed a key so late that the PG and the phone may differ about its effect. */
+static bool has_key_near_end(const struct history *h, const struct history_leg *leg)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
+    const size_t from = history_from(h, leg->end_us - TOLERANCE_KEY_US);
+
+    for (uint32_t i = key_index_before(row, from); i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_KEY_PRESSED && call_id_eq(e->call, leg->call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The disposition that follows from the acts in a call that never changed; 0 if the row's own will
+ * do. */
+static uint32_t due_disposition(const struct content *c, const struct ledger_entry *entry,
+                                const struct history_row *row, const struct history_leg *caller)
+{
+    const struct history_leg *leg = &c->h->legs[entry->leg];
+    const int64_t until = max(row->at_us, leg->end_us) + TOLERANCE_KEY_US;
+    const struct calm_period *p = calm_during(&c->calm, until, until);
+    if (!service_is_own_call(&c->calm, leg->call, until) ||
+        !calm_has_pair(&c->calm, p, row->pair) || entry->rows_n != 1 ||
+        caller->reason == REASON_CONFERENCED || dial_may_be_forwarded(c->h, caller) ||
+        has_key_near_end(c->h, leg)) {
+        return 0;
+    }
+
+    if (entry->at_route_point) {
+        const bool offered = row->disposition == ABANDONED_IN_NETWORK;
+        return leg->reason == REASON_ABANDONED && !offered ? ABANDONED_IN_QUEUE : 0;
+    }
+    if (leg->answer_us != 0) {
+        /* The PG of another pair may hear of the ring before it hears of the route. */
+        const struct topology_dialled *number = dial_route_point(c->h, caller->to);
+        const bool routed =
+            leg->incoming && number != NULL && (number->pair == row->pair || row->router_key != 0);
+        return routed ? HANDLED : HANDLED_OTHER;
+    }
+    if (!leg->incoming) {
+        return DROP_NO_ANSWER;
+    }
+    return leg->reason == REASON_NO_ANSWER ? RING_NO_ANSWER : ABANDONED_RING;
+}
+
+/* -- A row. -- */
+
+/* Count a wrong column, and keep both values if it is the earliest. */
+static void note_wrong(struct content *c, uint64_t *count, const struct history_leg *leg,
+                       const char *column, const char *due, const char *found)
+{
+    const struct check_example example = {
+        .at_us = leg->begin_us, .device = leg->device, .call = leg->call};
+
+    (*count)++;
+    if (check_note(&c->example, example)) {
+        snprintf(c->first, sizeof c->first, "%s should be \"%s\", but is \"%s\"", column, due,
+                 found);
+    }
+}
+
+static void note_wrong_number(struct content *c, uint64_t *count, const struct history_leg *leg,
+                              const char *column, uint32_t due, uint32_t found)
+{
+    char due_text[NUMBER_LEN], found_text[NUMBER_LEN];
+    snprintf(due_text, sizeof due_text, "%u", due);
+    snprintf(found_text, sizeof found_text, "%u", found);
+    note_wrong(c, count, leg, column, due_text, found_text);
+}
+
+static void note_wrong_times(struct content *c, const struct history_leg *leg,
+                             const struct history_row *row)
+{
+    char due[CHECK_DEVICE_LEN], found[CHECK_DEVICE_LEN];
+    const int64_t second_us = duration_ms(1000).us;
+    snprintf(due, sizeof due, "%lld/%lld/%lld",
+             (long long)((leg->end_us - leg->answer_us - leg->held_us) / second_us),
+             (long long)(max(row->at_us - leg->end_us, INT64_C(0)) / second_us),
+             (long long)((row->at_us - leg->begin_us) / second_us));
+    snprintf(found, sizeof found, "%u/%u/%u", row->talk_s, row->work_s, row->duration_s);
+    note_wrong(c, &c->times, leg, "TalkTime/WorkTime/Duration", due, found);
+}
+
 static void judge_row(struct content *c, const struct ledger_entry *entry,
                       const struct history_row *row)
 {
     const struct history_leg *leg = &c->h->legs[entry->leg];
     const struct history_leg *caller =
         call_id_eq(row->call, leg->call) ? plain_caller(c->h, leg->call) : NULL;
+    const struct history_leg *known = caller != NULL ? caller : leg;
 
     /* Only such a row must know how the call began. */
     const bool from_start = covers_start(c->h, entry, row) && !is_found_late(c, leg, row);
     const struct history_leg *seen_caller = from_start ? caller : NULL;
+    const uint32_t disposition = seen_caller != NULL ? due_disposition(c, entry, row, caller) : 0;
 
-    uint64_t *count = &c->right;
     if (!has_caller(c->h, row, leg, caller)) {
-        count = &c->callers;
+        note_wrong(c, &c->callers, leg, "ANI", known->from, row->ani);
     } else if (!has_number(c, row, caller)) {
-        count = &c->numbers;
+        note_wrong(c, &c->numbers, leg, "DigitsDialed", known->to, row->digits);
     } else if (!entry->at_route_point && !has_agent(c, row, leg, seen_caller)) {
-        count = &c->agents;
+        note_wrong_number(c, &c->agents, leg, "AgentPeripheralNumber", leg->agent.v, row->agent.v);
     } else if (!entry->at_route_point && !has_times(c, row, leg, seen_caller)) {
-        count = &c->times;
+        note_wrong_times(c, leg, row);
     } else if (!entry->at_route_point && caller != NULL && !has_wrapup(c, row, leg)) {
-        count = &c->wrapups;
-    }
-
-    (*count)++;
-    if (count != &c->right && c->example.at_us == 0) {
-        c->example = (struct check_example){
-            .at_us = leg->begin_us, .device = leg->device, .call = leg->call};
+        note_wrong(c, &c->wrapups, leg, "WrapupData", leg->wrapup, row->wrapup);
+    } else if (disposition != 0 && disposition != row->disposition) {
+        note_wrong_number(c, &c->dispositions, leg, "CallDisposition", disposition,
+                          row->disposition);
+    } else {
+        c->right++;
     }
 }
 
@@ -256,8 +357,12 @@ static void judge_keys(struct content *c)
             continue;
         }
 
-        if (c->shared++ == 0 && c->example.at_us == 0) {
-            c->example.at_us = newer->at_us;
+        c->shared++;
+        if (check_note(&c->example,
+                       (struct check_example){.at_us = newer->at_us, .call = newer->call})) {
+            snprintf(c->first, sizeof c->first,
+                     "RouterCallKey %u should have one caller, but has %s and %s", a->router_key,
+                     a->ani, b->ani);
         }
     }
     free(rows);
@@ -284,7 +389,8 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
     calm_free(&c.calm);
     judge_keys(&c);
 
-    const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.wrapups + c.shared;
+    const uint64_t wrong =
+        c.callers + c.numbers + c.agents + c.times + c.wrapups + c.dispositions + c.shared;
     const enum verdict verdict = check_verdict(ret, c.right, wrong);
     ret->example = c.example;
     if (wrong == 0) {
@@ -293,11 +399,13 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_fail(ret,
-               "%llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
-               "records have a wrong agent; %llu records have wrong times; %llu records have lost "
-               "the wrap-up data; %llu RouterCallKeys went to a second caller",
-               (unsigned long long)c.callers, (unsigned long long)c.numbers,
-               (unsigned long long)c.agents, (unsigned long long)c.times,
-               (unsigned long long)c.wrapups, (unsigned long long)c.shared);
+    check_fail(
+        ret,
+        "%s; %llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
+        "records have a wrong agent; %llu records have wrong times; %llu records have lost "
+        "the wrap-up data; %llu records have a wrong disposition; %llu RouterCallKeys went to a "
+        "second caller",
+        c.first, (unsigned long long)c.callers, (unsigned long long)c.numbers,
+        (unsigned long long)c.agents, (unsigned long long)c.times, (unsigned long long)c.wrapups,
+        (unsigned long long)c.dispositions, (unsigned long long)c.shared);
 }

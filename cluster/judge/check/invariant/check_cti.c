@@ -106,7 +106,7 @@ void check_cti_1(const struct history *h, struct check_result *ret)
                 history_covers(h, e->at.us) ? (uint64_t)(event_cti_applied_up_to(e) - last) : 0;
             last = event_cti_applied_up_to(e);
         } else {
-            ret->example = check_example_of(e);
+            (void)check_note(&ret->example, check_example_of(e));
             backward++;
         }
     }

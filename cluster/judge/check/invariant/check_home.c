@@ -237,7 +237,8 @@ static void count_failovers(const struct history *h, const struct history_outage
         } else if (stayed(h, id, o, from + bound)) {
             t->moved++;
         } else {
-            t->missing = (struct check_example){.at_us = from + bound, .device = id};
+            (void)check_note(&t->missing,
+                             (struct check_example){.at_us = from + bound, .device = id});
         }
     }
 
@@ -427,7 +428,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         if (there) {
             t->moved++;
         } else {
-            t->missing = (struct check_example){.at_us = h->end_us, .device = id};
+            (void)check_note(&t->missing, (struct check_example){.at_us = h->end_us, .device = id});
         }
     }
 
@@ -621,7 +622,8 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             ret->early += early;
             ret->causeless += causeless;
             if (early || causeless) {
-                ret->example = (struct check_example){.at_us = move->at, .proc = at, .device = {d}};
+                (void)check_note(&ret->example, (struct check_example){
+                                                    .at_us = move->at, .proc = at, .device = {d}});
             }
         }
 

@@ -74,11 +74,16 @@ static void judge_meetings(const struct history *h, meeting_judge *judge, struct
     }
 }
 
+static int64_t began(const struct meeting *m)
+{
+    return max(m->claims[0]->from, m->claims[1]->from);
+}
+
 static void count(struct tally *t, const struct meeting *m, bool good)
 {
     t->good += good;
     t->bad += !good;
-    if (!good) {
+    if (!good && (t->bad == 1 || began(m) < began(&t->example))) {
         t->example = *m;
     }
 }
@@ -87,8 +92,7 @@ static void report_example(const struct history *h, const struct tally *t, const
                            struct check_result *ret)
 {
     const struct meeting *m = &t->example;
-    ret->example = (struct check_example){.at_us = max(m->claims[0]->from, m->claims[1]->from),
-                                          .device = m->device};
+    ret->example = (struct check_example){.at_us = began(m), .device = m->device};
     char device[CHECK_DEVICE_LEN];
     check_fail(ret, "%llu times %s, for example %s at %s and %s", (unsigned long long)t->bad, what,
                check_device_text(h, m->device, device),

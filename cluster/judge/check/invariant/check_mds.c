@@ -85,7 +85,7 @@ static void blame(const struct history *h, struct life *life, struct tally *tall
         return; /* the paths of that time are not all known */
     }
 
-    if (tally->bad == 0) {
+    if (tally->bad == 0 || life->lacks_since->at.us < tally->at_us) {
         tally->side = life->lacks_since->proc;
         tally->reached = check_mds_devices(h->topology, life->paths);
         tally->at_us = life->lacks_since->at.us;

@@ -39,13 +39,6 @@ static void add_chance(struct queues *q, struct chance chance)
     q->chances[q->chances_n++] = chance;
 }
 
-static void note_example(struct queues *q, int64_t at, struct device_id device)
-{
-    if (q->example.at_us == 0 || at < q->example.at_us) {
-        q->example = (struct check_example){.at_us = at, .device = device};
-    }
-}
-
 /* -- Agents. -- */
 
 static void judge_spell(struct queues *q, const struct calm_period *p,
@@ -70,7 +63,8 @@ static void judge_spell(struct queues *q, const struct calm_period *p,
     const int64_t due = max(from, s->due) + bound;
     if (due < until && history_covers(q->h, due)) {
         q->stuck++;
-        note_example(q, due, s->agent->phone);
+        (void)check_note(&q->example,
+                         (struct check_example){.at_us = due, .device = s->agent->phone});
     }
 }
 
@@ -198,7 +192,8 @@ static void judge_caller(struct queues *q, const struct event *e)
             calm_serves(&q->calm, p, point, from, until) &&
             had_chance(q, number->skill, from, until)) {
             q->passed_over++;
-            note_example(q, from, e->device);
+            (void)check_note(&q->example, (struct check_example){
+                                              .at_us = from, .device = e->device, .call = e->call});
             return;
         }
     }
@@ -224,7 +219,8 @@ void check_queue_agt_3(const struct history *h, struct check_result *ret)
     ret->example = q.example;
     if (verdict == VERDICT_FAIL) {
         check_fail(ret,
-                   "%llu callers were kept waiting beside a free agent; %llu times an idle agent "
+                   "%llu callers were kept waiting beside a free agent, or were overtaken; %llu "
+                   "times an idle agent "
                    "did not become ready; the cluster was calm",
                    (unsigned long long)q.passed_over, (unsigned long long)q.stuck);
         return;

@@ -74,9 +74,10 @@ void check_raft_1(const struct history *h, struct check_result *ret)
             terms++;
             ret->cases.judged += history_covers(h, h->events[all[i].event].at.us);
         } else if (all[i].node != all[i - 1].node) {
-            twice++;
-            ret->example = check_example_of(&h->events[all[i].event]);
-            where = all[i].term;
+            (void)check_note(&ret->example, check_example_of(&h->events[all[i].event]));
+            if (twice++ == 0) {
+                where = all[i].term;
+            }
         }
     }
     free(all);
@@ -215,7 +216,7 @@ void check_raft_3(const struct history *h, struct check_result *ret)
     uint64_t judged = 0;
     uint64_t bad = 0;
     size_t n = 0;
-    const struct event *worst = NULL;
+    const struct event *first = NULL;
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
@@ -231,12 +232,11 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         }
 
         judged++;
-        if (event_raft_serving_applied(e) <
-            required_index(all, n, event_raft_serving_term(e), committed)) {
-            bad++;
+        const int64_t required = required_index(all, n, event_raft_serving_term(e), committed);
+        if (event_raft_serving_applied(e) < required && bad++ == 0) {
             ret->example = check_example_of(e);
-            worst = e;
-            lacks = required_index(all, n, event_raft_serving_term(e), committed);
+            first = e;
+            lacks = required;
         }
     }
 
@@ -246,8 +246,8 @@ void check_raft_3(const struct history *h, struct check_result *ret)
         check_report(
             ret, VERDICT_FAIL,
             "%s served in term %lld with %lld entries applied, although %lld were committed",
-            topology_name(h->topology, worst->proc), (long long)event_raft_serving_term(worst),
-            (long long)event_raft_serving_applied(worst), (long long)lacks);
+            topology_name(h->topology, first->proc), (long long)event_raft_serving_term(first),
+            (long long)event_raft_serving_applied(first), (long long)lacks);
     } else if (judged == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no leader began to serve after something was applied");

@@ -139,7 +139,7 @@ static bool is_last(const struct owned *all, size_t n, size_t i)
 /* Count the signs of a lost entry: replicas that disagree at one index, or an epoch that falls as
  * the index rises. */
 static uint64_t contradictions(const struct history *h, const struct owned *all, size_t n,
-                               const struct event **ret_example)
+                               struct check_example *example)
 {
     uint64_t bad = 0;
     const struct owned *a = NULL;
@@ -150,13 +150,10 @@ static uint64_t contradictions(const struct history *h, const struct owned *all,
         }
 
         bool known = a != NULL && a->device == b->device;
-        if (known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node)) {
-            bad++;
-            *ret_example = &h->events[b->order];
-        } else if (known && a->index < b->index && b->epoch < a->epoch) {
-            bad++;
-            *ret_example = &h->events[b->order];
-        }
+        const bool differs =
+            known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node);
+        const bool falls = known && a->index < b->index && b->epoch < a->epoch;
+        bad += check_note_if(example, differs || falls, &h->events[b->order]);
         a = b;
     }
     return bad;
@@ -201,7 +198,7 @@ static bool report_old_era(const struct history *h, struct check_result *ret)
 /* The acknowledgements that devices got, and those of all acknowledgements that lack a commit. */
 struct acks {
     uint64_t all, lost;
-    const struct event *example;
+    struct check_example example;
 };
 
 static struct acks judge_acks(const struct history *h, struct cases *cases)
@@ -223,10 +220,7 @@ static struct acks judge_acks(const struct history *h, struct cases *cases)
 
         acks.all += at_device;
         cases->judged += at_device && covered;
-        if (covered && !committed(h, i, node)) {
-            acks.lost++;
-            acks.example = e;
-        }
+        acks.lost += check_note_if(&acks.example, covered && !committed(h, i, node), e);
     }
     return acks;
 }
@@ -248,8 +242,8 @@ void check_reg_1(const struct history *h, struct check_result *ret)
 
     if (n == 0 || acks.all == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
-    } else if (acks.example != NULL) {
-        ret->example = check_example_of(acks.example);
+    } else if (acks.lost + undone > 0) {
+        ret->example = acks.example;
         check_fail(ret,
                    "%llu registrations were acknowledged without being in the registry; %llu "
                    "registrations were undone",
@@ -460,7 +454,7 @@ void check_reg_4(const struct history *h, struct check_result *ret)
     /* Compare each hash with the first one of its index. */
     uint64_t compared = 0;
     uint64_t different = 0;
-    int64_t where = 0;
+    const struct event *due = NULL, *found = NULL;
     for (size_t i = 0, first = 0; i < n; i++) {
         const int64_t index = event_state_hash_index(all[i]);
         if (index != event_state_hash_index(all[first])) {
@@ -472,18 +466,24 @@ void check_reg_4(const struct history *h, struct check_result *ret)
             i == first && (i + 1 == n || event_state_hash_index(all[i + 1]) != index);
         cases_excuse(&ret->cases, alone && covered, "no other replica logged a hash at that index");
         compared += covered && !is_same_replica(all[i], all[first]);
-        if (event_state_hash_hash(all[i]) != event_state_hash_hash(all[first])) {
-            different++;
-            ret->example = check_example_of(all[i]);
-            where = index;
+        if (event_state_hash_hash(all[i]) != event_state_hash_hash(all[first]) &&
+            different++ == 0) {
+            due = all[first];
+            found = all[i];
         }
     }
     free(all);
 
     const enum verdict verdict = check_verdict(ret, compared, 0);
-    if (different > 0) {
-        check_report(ret, VERDICT_FAIL, "%llu of %llu hashes differ, for example at index %lld",
-                     (unsigned long long)different, (unsigned long long)compared, (long long)where);
+    if (found != NULL) {
+        ret->example = check_example_of(found);
+        check_report(
+            ret, VERDICT_FAIL,
+            "%llu of %llu hashes differ, first at index %lld: %s has %016llx, but %s has %016llx",
+            (unsigned long long)different, (unsigned long long)compared,
+            (long long)event_state_hash_index(found), topology_name(h->topology, due->proc),
+            (unsigned long long)event_state_hash_hash(due), topology_name(h->topology, found->proc),
+            (unsigned long long)event_state_hash_hash(found));
         return;
     }
     check_report(ret, verdict, "%llu hashes compared between replicas, all equal",

@@ -96,7 +96,7 @@ static bool contradicts_replicas(const struct history *h, const struct operation
 
 static void blame(struct findings *f, const struct operation *example)
 {
-    if (f->wrong++ == 0) {
+    if (f->wrong++ == 0 || example->op.answer < f->example.op.answer) {
         f->example = *example;
     }
 }

@@ -114,7 +114,7 @@ static void judge_absence(const struct history *h, struct absence a, struct find
 
         if (!is_excused(h, &a, from, due)) {
             a.until = due;
-            if (f->stayed++ == 0) {
+            if (f->stayed++ == 0 || due < f->first.until) {
                 f->first = a;
             }
             return;
@@ -232,7 +232,7 @@ static void judge_reset(const struct history *h, const struct event *reset, stru
     if (h->gaps > 0 || outages_unlogged(h, info.fleet, earlier, due) ||
         may_have_asked_again(h, reset, due)) {
         f->undecided++;
-    } else if (f->outlived++ == 0) {
+    } else if (f->outlived++ == 0 || reset < f->late) {
         f->late = reset;
         f->late_us = reset->at.us - applied;
     }

@@ -25,8 +25,9 @@ static void blame_if(struct watch *w, bool wrong, const struct event *e, const c
 {
     if (wrong && history_covers(w->h, e->at.us)) {
         w->bad++;
-        w->why = why;
-        w->example = check_example_of(e);
+        if (check_note(&w->example, check_example_of(e))) {
+            w->why = why;
+        }
     }
 }
 

@@ -134,7 +134,7 @@ static void judge_leg(const struct history *h, const struct history_leg *leg, st
         return;
     } else if (leg->reason == REASON_DROPPED_IN_SETUP && has_unlogged_keys(h, leg)) {
         cases_excuse(cases, 1, "a desktop that logs no keys may have begun a transfer");
-    } else if (dropped && t->dropped++ == 0) {
+    } else if (dropped && (t->dropped++ == 0 || leg->end_us < t->first_dropped->end_us)) {
         t->first_dropped = leg;
     } else if (!dropped && t->coinciding++ == 0) {
         t->first_coinciding = leg;

@@ -63,6 +63,13 @@ static uint32_t loggers_of(const struct history *h)
     return n;
 }
 
+static void note_row(const struct event *stored, struct check_result *ret, int64_t *example_key)
+{
+    if (check_note(&ret->example, check_example_of(stored))) {
+        *example_key = event_tcd_stored_recovery_key(stored);
+    }
+}
+
 void check_tcd_2(const struct history *h, struct check_result *ret)
 {
     struct stored_rows all;
@@ -76,8 +83,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         const bool covered = history_covers(h, s->event->at.us);
         if (s->row == NULL) {
             ret->cases.judged += covered;
-            ret->example = check_example_of(s->event);
-            example_key = event_tcd_stored_recovery_key(s->event);
+            note_row(s->event, ret, &example_key);
             continue;
         }
 
@@ -88,8 +94,7 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
         cases_excuse(&ret->cases, !known && covered, "the row has no checksum");
         if (known && !same) {
             changed++;
-            ret->example = check_example_of(s->event);
-            example_key = event_tcd_stored_recovery_key(s->event);
+            note_row(s->event, ret, &example_key);
         }
     }
 
@@ -125,8 +130,16 @@ static bool complete_at_end(const struct history *h, struct proc_id logger)
 
 struct compared {
     uint64_t keys, alike, missing, pending, different;
-    int64_t example_key, example_us;
+    int64_t example_key;
+    struct check_example example;
 };
+
+static void note_key(struct compared *c, const struct history_row *row)
+{
+    if (check_note(&c->example, (struct check_example){.at_us = row->at_us, .call = row->call})) {
+        c->example_key = row->recovery_key;
+    }
+}
 
 /* Compare the rows of one key: each database must hold one, and they must be equal. A recent row
  * may still be in transit to a logger. */
@@ -138,8 +151,7 @@ static void compare_key(const struct history *h, const struct history_row *const
     for (size_t i = 1; i < n; i++) {
         if (history_row_sum(rows[i]) != history_row_sum(rows[0])) {
             c->different++;
-            c->example_key = rows[i]->recovery_key;
-            c->example_us = rows[i]->at_us;
+            note_key(c, rows[i]);
             alike = false;
         }
     }
@@ -149,8 +161,7 @@ static void compare_key(const struct history *h, const struct history_row *const
     c->pending += n < loggers_of(h) && recent;
     if (n < loggers_of(h) && !recent) {
         c->missing++;
-        c->example_key = rows[0]->recovery_key;
-        c->example_us = rows[0]->at_us;
+        note_key(c, rows[0]);
     }
 }
 
@@ -203,7 +214,7 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     ret->cases.judged = c.keys - c.pending;
     cases_excuse(&ret->cases, c.pending, "the record may have been on its way to one logger");
     if (c.missing + c.different > 0) {
-        ret->example.at_us = c.example_us;
+        ret->example = c.example;
         check_fail(ret,
                    "%llu records are in one database only; %llu records are different in the two; "
                    "see RecoveryKey %lld",

@@ -37,6 +37,7 @@ struct check_gaps {
     struct cases cases;
     int64_t longest_us;
     const struct history_leg *worst; /* NULL: there was no gap at all */
+    const struct history_leg *first; /* the earliest of the bad ones */
     int64_t still_us;                /* the longest standstill subtracted from a gap */
 };
 struct check_gaps check_call_gaps(const struct history *h);

@@ -165,6 +165,128 @@ static bool key_ignored(struct damaged *d, const struct event *press)
     return true;
 }
 
+/* The leg of the event, if simulated people alone had a part in its call, and all was quiet from
+ * well before its start to well after its end. */
+static const struct history_leg *own_leg(const struct history *h, const struct event *e)
+{
+    const struct history_leg *leg = history_kind(h, e->proc) == PROC_FLEET ? plain_leg(h, e) : NULL;
+    if (leg == NULL || h->topology->cti.on) {
+        return NULL;
+    }
+
+    const struct history_leg *both[] = {leg, other_leg(h, leg)};
+    const int64_t from = min(both[0]->begin_us, both[1]->begin_us) - 4 * S;
+    const int64_t until = leg->end_us + 10 * S;
+    const bool stay =
+        stays(h, both[0]->device, from, until) && stays(h, both[1]->device, from, until);
+    return stay && is_quiet(h, from, until) ? leg : NULL;
+}
+
+/* No other key of the call is near enough to excuse what follows this act, or to explain it. */
+static bool is_lone_act(const struct history *h, const struct event *act)
+{
+    for (size_t i = history_from(h, act->at.us - 2 * S); i < history_from(h, act->at.us + 2 * S);
+         i++) {
+        const struct event *e = &h->events[i];
+        const bool acts = e->kind == EVENT_KEY_PRESSED || e->kind == EVENT_PERSON_ACTED;
+        if (acts && e != act &&
+            (call_id_eq(e->call, act->call) || device_id_eq(e->device, act->device))) {
+            return false;
+        }
+    }
+    return call_id_some(act->call) && own_leg(h, act) != NULL;
+}
+
+static bool act_missing(struct damaged *d, const struct event *act)
+{
+    if (!is_lone_act(d->sound, act)) {
+        return false;
+    }
+
+    damaged_drop(d, act);
+    return true;
+}
+
+static bool other_party_stays(struct damaged *d, const struct event *act)
+{
+    const struct history *h = d->sound;
+    if (!is_lone_act(h, act)) {
+        return false;
+    }
+
+    for (const struct event *e = act; e->at.us < act->at.us + 2 * S; e++) {
+        if (call_id_eq(e->call, act->call) && !device_id_eq(e->device, act->device)) {
+            damaged_drop(d, e);
+        }
+    }
+    return true;
+}
+
+static bool audio_halved(struct damaged *d, const struct event *end)
+{
+    const struct history_leg *leg = own_leg(d->sound, end);
+    if (leg == NULL || leg->end_us - leg->answer_us < 2 * S) {
+        return false;
+    }
+
+    damaged_event(d, end)->value /= 2;
+    return true;
+}
+
+static bool wrong_display(struct damaged *d, const struct event *ring)
+{
+    if (!event_is_ring(ring) || own_leg(d->sound, ring) == NULL) {
+        return false;
+    }
+
+    snprintf(damaged_event(d, ring)->text, EVENT_TEXT_LEN, "0");
+    return true;
+}
+
+static bool phone_reset(struct damaged *d, const struct event *act)
+{
+    if (!is_lone_act(d->sound, act)) {
+        return false;
+    }
+
+    struct event *lost = damaged_add(d, EVENT_DEVICE_LOST, act->proc, act->at.us + S);
+    lost->device = act->device;
+    lost->peer = history_server(d->sound, act->device, act->at.us);
+    lost->reason = REASON_SERVICE_LOST;
+    return true;
+}
+
+/* The desktop's event, if it shows `state` because of a routed talk that ends just then. */
+static bool follows_talk(const struct history *h, const struct event *shows, enum agent_state state)
+{
+    const struct event *end = damage_last(h, shows, shows->device, EVENT_MEDIA_BEGIN);
+    const struct history_leg *leg = end != NULL ? own_leg(h, end) : NULL;
+    return event_desktop_state_state(shows) == state && leg != NULL &&
+           llabs(shows->at.us - leg->end_us) < S / 10;
+}
+
+static bool no_wrapup_shown(struct damaged *d, const struct event *shows)
+{
+    if (!follows_talk(d->sound, shows, AGENT_STATE_WORK_READY)) {
+        return false;
+    }
+
+    damaged_drop(d, shows);
+    return true;
+}
+
+static bool logged_out_unasked(struct damaged *d, const struct event *shows)
+{
+    if (!follows_talk(d->sound, shows, AGENT_STATE_WORK_READY)) {
+        return false;
+    }
+
+    struct event *out = damaged_add(d, EVENT_DESKTOP_STATE, shows->proc, shows->at.us + 1);
+    out->device = shows->device;
+    out->value2 = AGENT_STATE_LOGGED_OFF;
+    return true;
+}
+
 /* -- AGT-3. -- */
 
 static bool is_at_desk(const struct history *h, const struct event *ready, int64_t from,
@@ -261,6 +383,26 @@ static bool wrong_caller(struct damaged *d, const struct event *stored)
     return row != NULL;
 }
 
+static bool abandoned_for_answered(struct damaged *d, const struct event *stored)
+{
+    struct history_row *row = routed_row(d, stored, true);
+    const struct event *start = damage_last(d->sound, stored, stored->device, EVENT_MEDIA_BEGIN);
+    const struct history_leg *leg = start != NULL ? own_leg(d->sound, start) : NULL;
+    if (row == NULL || leg == NULL || !call_id_eq(leg->call, row->call)) {
+        return false;
+    }
+
+    /* The PG says so too, or TCD-1 would find that the row is not the one that was written. */
+    row->disposition = 3;
+    for (const struct event *e = d->sound->events; e < stored; e++) {
+        if (e->kind == EVENT_TCD_WRITTEN && event_record_key(e) == row->key &&
+            call_id_eq(e->call, row->call)) {
+            damaged_event(d, e)->value2 = row->disposition;
+        }
+    }
+    return true;
+}
+
 static bool wrong_number(struct damaged *d, const struct event *stored)
 {
     struct history_row *row = routed_row(d, stored, false);
@@ -329,6 +471,14 @@ const struct damage damage_outcomes[] = {
     {"CALL-4", "a call rings at another phone", EVENT_CALL_BEGIN, rings_elsewhere, NULL},
     {"CALL-4", "a connected leg gets no stream", EVENT_MEDIA_BEGIN, no_stream, NULL},
     {"CALL-4", "a key has no effect", EVENT_KEY_PRESSED, key_ignored, NULL},
+    {"CALL-4", "a call ends, and nobody has hung up", EVENT_PERSON_ACTED, act_missing, NULL},
+    {"CALL-4", "a call is answered without a key", EVENT_KEY_PRESSED, act_missing, NULL},
+    {"CALL-4", "the other party misses a hang-up", EVENT_PERSON_ACTED, other_party_stays, NULL},
+    {"CALL-4", "half of the audio is lost", EVENT_MEDIA_END, audio_halved, NULL},
+    {"CALL-4", "a phone shows a wrong caller", EVENT_CALL_BEGIN, wrong_display, NULL},
+    {"CALL-4", "a device loses a healthy node", EVENT_PERSON_ACTED, phone_reset, NULL},
+    {"CALL-4", "a desktop shows no wrap-up", EVENT_DESKTOP_STATE, no_wrapup_shown, NULL},
+    {"CALL-4", "an agent is logged out unasked", EVENT_DESKTOP_STATE, logged_out_unasked, NULL},
     {"AGT-3", "an agent never becomes ready", EVENT_DESKTOP_STATE, never_ready, NULL},
     {"AGT-3", "a caller waits beside a ready agent", EVENT_DESKTOP_STATE, caller_waits, NULL},
     {"TCD-4", "a record has a wrong caller", EVENT_TCD_STORED, wrong_caller, NULL},
@@ -336,5 +486,7 @@ const struct damage damage_outcomes[] = {
     {"TCD-4", "a record has a wrong agent", EVENT_TCD_STORED, wrong_agent, NULL},
     {"TCD-4", "a record has no talk time", EVENT_TCD_STORED, no_talk_time, NULL},
     {"TCD-4", "a record loses its wrap-up data", EVENT_TCD_STORED, no_wrapup, NULL},
+    {"TCD-4", "an answered call is recorded as abandoned", EVENT_TCD_STORED, abandoned_for_answered,
+     NULL},
     {"TCD-4", "two callers share a RouterCallKey", EVENT_TCD_STORED, key_shared, NULL},
     {0}};

@@ -64,9 +64,11 @@ static bool gave_up(const struct check_result *r)
 
 /* Damage may leave events that no process could have logged, such as an answer without a request.
  * Other checks than its own need not stumble over those in the same way. */
-static bool is_side_effect(const struct trial *t, const struct check_result *r)
+static bool is_side_effect(const struct trial *t, const struct check_result *r,
+                           const struct check_result *joined)
 {
-    return t->damage != NULL && r->verdict == VERDICT_FAIL && parts.verdict == VERDICT_FAIL &&
+    return t->damage != NULL && whole.verdict == VERDICT_FAIL && parts.verdict == VERDICT_FAIL &&
+           (r->verdict == VERDICT_FAIL || joined->verdict == VERDICT_FAIL) &&
            strcmp(r->id, t->damage->check) != 0;
 }
 
@@ -77,7 +79,7 @@ static void compare_verdicts(struct trial *t, const char *how)
         const struct check_result *r = &whole.results[i];
         const struct check_result *joined = &parts.results[i];
         if (joined->verdict == r->verdict || (gave_up(r) && joined->verdict == VERDICT_PASS) ||
-            is_side_effect(t, r)) {
+            is_side_effect(t, r, joined)) {
             continue;
         }
 

@@ -340,6 +340,78 @@ TEST(test_check_outcomes__the_callers_of_a_sip_trunk_may_fill_the_queue)
     }
 }
 
+static void acts(uint32_t device, enum key key, uint64_t call, int64_t at)
+{
+    at_phone(EVENT_PERSON_ACTED, device, call, at)->value = key;
+}
+
+/* Phone 11 dials phone 12 at 20 s. */
+static void call_rings(void)
+{
+    acts(11, KEY_DIAL, 0, 20 * S - 1);
+    snprintf(good_run_find(EVENT_PERSON_ACTED, GOOD_FLEET, 0)->text, EVENT_TEXT_LEN, "1012");
+    dials(11, "1012", CALL, 20 * S);
+    rings(12, CALL, 20 * S + 1);
+}
+
+TEST(test_check_outcomes__an_end_without_an_act_is_judged_only_among_our_own_people)
+{
+    enum { OLD_FLEET, BY_HAND, WITH_SIP, DRIVEN, GAVE_UP, UNCAUSED, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        if (c != OLD_FLEET) {
+            good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        }
+        call_rings();
+        at_phone(EVENT_CALL_END, 12, CALL, 23 * S)->reason = REASON_ABANDONED;
+
+        if (c == BY_HAND) {
+            at_phone(EVENT_PHONE_TAKEN, 11, 0, 20 * S - 1);
+        } else if (c == WITH_SIP) {
+            trunk_logs(EVENT_CALL_BEGIN, CALL, 21 * S);
+        } else if (c == DRIVEN) {
+            at_phone(EVENT_MEDIA_END, 1, CALL, 22 * S);
+            good_topology.cti.drives[good_topology.cti.drives_n++] =
+                (struct topology_drive){.first = 5001, .count = 1};
+        } else if (c == GAVE_UP) {
+            acts(11, KEY_HANGUP, CALL, 23 * S - 1);
+        }
+        assert_int_equal(judged_by(check_service_call_4),
+                         c == UNCAUSED ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_check_outcomes__a_ring_ends_unanswered_only_after_its_time_limit)
+{
+    for (int early = 0; early <= 1; early++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        call_rings();
+
+        const int64_t rang_us = good_topology.timers.ring_timeout.us / (early ? 2 : 1);
+        at_phone(EVENT_CALL_END, 12, CALL, 20 * S + rang_us)->reason = REASON_NO_ANSWER;
+        at_phone(EVENT_CALL_END, 11, CALL, 20 * S + rang_us)->reason = REASON_NO_ANSWER;
+        assert_int_equal(judged_by(check_service_call_4), early ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_check_outcomes__the_sentence_has_the_earliest_violation_and_what_was_due)
+{
+    begin();
+    dials(11, "1012", CALL, 20 * S);
+    rings(13, CALL, 20 * S + 1);
+    dials(14, "1015", CALL + 1, 30 * S);
+    rings(16, CALL + 1, 30 * S + 1);
+
+    struct check_result result = {0};
+    good_run_finish();
+    check_service_call_4(&good, &result);
+    history_free(&good);
+
+    assert_int_equal(result.example.call.v, CALL);
+    assert_non_null(strstr(result.observed, "should ring at phone 1012, but rang at phone 1013"));
+}
+
 /* -- TCD-4. -- */
 
 /* Judge the first row as the one record of the first leg. */

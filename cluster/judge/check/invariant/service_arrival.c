@@ -1,8 +1,13 @@
-#include "cluster/judge/check/invariant/arrival.h"
+/* The second rule of CALL-4 for a call: it arrives where its caller wanted, with the caller's
+ * number. */
+#include "cluster/judge/check/invariant/service.h"
 
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
+
+#include <stdio.h>
+#include <string.h>
 
 #define QUEUE_FULL_MIN 256 /* fewer callers cannot have filled the router's queue */
 
@@ -64,26 +69,71 @@ static enum verdict reach_phone(const struct calm *calm, const struct event *e,
     return left || busy ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
 }
 
-enum verdict arrival_judge(const struct calm *calm, const struct forwards *forwards,
-                           const struct event *e)
+static void report(struct service_judge *s, const struct event *e, const struct dial *d,
+                   struct device_id target)
 {
-    const struct topology *t = calm->h->topology;
+    char due[CHECK_DEVICE_LEN], found[CHECK_DEVICE_LEN];
+    const char *number = topology_device_number(s->h->topology, target);
+    const struct topology_dialled *point = dial_route_point(s->h, number);
+    if (point != NULL) {
+        snprintf(due, sizeof due, "an agent of the skill group %u", point->skill);
+    } else {
+        snprintf(due, sizeof due, "phone %s", number);
+    }
+
+    if (d->ring != NULL) {
+        service_fail(s, SERVICE_CALLS, e, "a call to %s should ring at %s, but rang at %s", e->text,
+                     due, check_device_text(s->h, d->ring->device, found));
+    } else if (d->end != NULL && !gave_up(d)) {
+        service_fail(s, SERVICE_CALLS, e, "a call to %s should ring at %s, but ended (%s)", e->text,
+                     due, reason_text(d->end->reason));
+    } else {
+        service_fail(s, SERVICE_CALLS, e, "a call to %s should ring at %s, but did not in time",
+                     e->text, due);
+    }
+}
+
+static void judge_number(struct service_judge *s, const struct event *dialled,
+                         const struct event *ring)
+{
+    const struct history_leg *caller =
+        history_leg(s->h, dialled->device, dialled->call, dialled->at.us);
+    if (caller != NULL && !caller->incoming && strcmp(ring->text, caller->from) != 0 &&
+        service_is_own_call(&s->calm, dialled->call, ring->at.us)) {
+        service_fail(s, SERVICE_ACTS, ring,
+                     "a ringing phone should show the caller %s, but showed \"%s\"", caller->from,
+                     ring->text);
+    }
+}
+
+void service_judge_arrival(struct service_judge *s, const struct event *e, bool overtaken)
+{
+    const struct calm *calm = &s->calm;
+    const struct topology *t = s->h->topology;
     const int64_t at = e->at.us;
     const struct calm_period *p = calm_during(calm, at, at);
-    const struct forwards_target target = forwards_follow(forwards, e->text, at);
+    const struct forwards_target target = forwards_follow(&s->forwards, e->text, at);
     if (p == NULL || !calm_serves(calm, p, target.device, at, at)) {
-        return VERDICT_INCONCLUSIVE;
+        return;
     }
 
     /* Only the nodes know a forward from an earlier run, or one at the phone of an agent. */
-    const struct dial d = dial_follow(calm->h, e);
+    const struct dial d = dial_follow(s->h, e);
     struct device_info info;
     if (d.hops > target.hops || !topology_device_place(t, target.device, &info)) {
-        return VERDICT_INCONCLUSIVE;
+        return;
     }
 
-    if (info.kind == DEVICE_KIND_ROUTE_POINT) {
-        return reach_agent(calm, e, &d, &t->dialled[info.index]);
+    const enum verdict verdict = info.kind == DEVICE_KIND_ROUTE_POINT
+                                     ? reach_agent(calm, e, &d, &t->dialled[info.index])
+                                     : reach_phone(calm, e, &d, target.device);
+    if (verdict == VERDICT_FAIL && !overtaken) {
+        report(s, e, &d, target.device);
+    } else if (verdict == VERDICT_PASS) {
+        s->good[SERVICE_CALLS]++;
     }
-    return reach_phone(calm, e, &d, target.device);
+
+    if (d.ring != NULL && e->kind == EVENT_CALL_BEGIN) {
+        judge_number(s, e, d.ring);
+    }
 }

@@ -1,0 +1,206 @@
+/* The first rule of CALL-4 at the phones and gateways: each change has an act behind it (acts.h),
+ * or one of the few other causes below. */
+#include "cluster/judge/check/invariant/service.h"
+
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/acts.h"
+#include "node/base/event_values.h"
+#include "node/base/proc_set.h"
+
+static bool explains(const struct event *act, const struct event *e, enum acts_change change)
+{
+    const struct acts_row *row = acts_of_key(event_key(act));
+    const bool own = device_id_eq(act->device, e->device);
+    const uint32_t effects = own ? row->must.own | row->may.own : row->must.other | row->may.other;
+    return (effects & ACTS_BIT(change)) != 0;
+}
+
+/* A phone's key may concern both of its calls. The callers at a gateway are strangers. */
+static bool has_act_of(const struct service_judge *s, struct device_id party, const struct event *e,
+                       enum acts_change change)
+{
+    const struct history *h = s->h;
+    const int64_t from = e->at.us - TOLERANCE_KEY_US - s->margin_us;
+    const struct key_index_row row = service_events_of(h, party, from, e->at.us + s->margin_us);
+    const bool any_call = party.v <= h->topology->phones_n || change == ACTS_DIALS;
+
+    for (uint32_t i = row.n; i > 0; i--) {
+        const struct event *act = &h->events[row.at[i - 1]];
+        if (acts_is_act(act) && device_id_eq(act->device, party) &&
+            (any_call || call_id_eq(act->call, e->call)) && explains(act, e, change)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_act(const struct service_judge *s, const struct event *e, enum acts_change change)
+{
+    const struct history *h = s->h;
+    const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+    struct device_id asked = e->device;
+    if (has_act_of(s, asked, e, change)) {
+        return true;
+    }
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= e->at.us + s->margin_us; i++) {
+        const struct event *of = &h->events[row.at[i]];
+        const bool is_party = acts_is_act(of) || acts_change_of(h, of) != ACTS_NO_CHANGE;
+        if (!call_id_eq(of->call, e->call) || !is_party || device_id_eq(of->device, asked)) {
+            continue;
+        }
+
+        asked = of->device;
+        if (has_act_of(s, asked, e, change)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* -- A caller who waits. -- */
+
+struct wait {
+    bool waits;               /* a party has dialled or was transferred, and has no answer yet */
+    struct device_id sender;  /* who transferred that party */
+    struct device_id ringing; /* another phone that rings for it */
+};
+
+static bool is_hang_up(const struct event *e)
+{
+    return e->reason == REASON_HUNG_UP || e->reason == REASON_ABANDONED;
+}
+
+static void note_wait(const struct history *h, const struct event *e, const struct event *at,
+                      struct wait *w)
+{
+    const enum acts_change change = acts_change_of(h, e);
+    const bool settled = e->at.us < at->at.us - TOLERANCE_KEY_US;
+    const bool transfers = acts_is_act(e) && (event_key(e) == KEY_TRANSFER_BLIND ||
+                                              event_key(e) == KEY_TRANSFER_COMPLETE);
+    const bool leaves = change == ACTS_ENDS && is_hang_up(e) && !device_id_eq(e->device, w->sender);
+
+    if (change == ACTS_DIALS || transfers) {
+        *w = (struct wait){.waits = true, .ringing = w->ringing};
+        w->sender.v = transfers ? e->device.v : 0;
+    } else if ((change == ACTS_TALKS || leaves) && settled) {
+        w->waits = false;
+    }
+
+    if (change == ACTS_RINGS && e < at) {
+        w->ringing = e->device;
+    } else if (change != ACTS_NO_CHANGE && e != at && device_id_eq(e->device, w->ringing)) {
+        w->ringing.v = 0;
+    }
+}
+
+static struct wait wait_at(const struct service_judge *s, const struct event *at)
+{
+    const struct history *h = s->h;
+    const struct key_index_row row = key_index_of(&h->index.by_call, at->call.v);
+    const int64_t until = at->at.us + s->margin_us + TOLERANCE_TRANSIT_US;
+    struct wait w = {.waits = false};
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        if (call_id_eq(h->events[row.at[i]].call, at->call)) {
+            note_wait(h, &h->events[row.at[i]], at, &w);
+        }
+    }
+    return w;
+}
+
+/* The phone's last change before `end`, if that was a ring; else NULL. A transfer may have given
+ * the ringing leg another call since. */
+static const struct event *unanswered_ring(const struct history *h, const struct event *end)
+{
+    const int64_t from = end->at.us - 3 * h->topology->timers.ring_timeout.us;
+    if (end->device.v > h->topology->phones_n) {
+        return NULL;
+    }
+
+    const struct key_index_row row = service_events_of(h, end->device, from, end->at.us);
+    for (uint32_t i = row.n; i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        const enum acts_change change = acts_change_of(h, e);
+        if (e < end && device_id_eq(e->device, end->device) && change != ACTS_NO_CHANGE &&
+            change != ACTS_MUTES) {
+            return change == ACTS_RINGS ? e : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* A ring ends after its time limit. A wait ends if the number cannot be reached, which is for
+ * service_arrival.c to judge. */
+static bool may_end_unanswered(const struct service_judge *s, const struct event *end)
+{
+    const struct history *h = s->h;
+    const struct event *ring = unanswered_ring(h, end);
+    if (ring == NULL) {
+        return !is_hang_up(end) && wait_at(s, end).waits;
+    }
+
+    const int64_t limit_us = h->topology->timers.ring_timeout.us;
+    return end->reason == REASON_NO_ANSWER &&
+           end->at.us - ring->at.us >= limit_us - limit_us / TOLERANCE_EARLY_PART;
+}
+
+static bool has_cause(const struct service_judge *s, const struct event *e, enum acts_change change)
+{
+    if (change == ACTS_RINGS) {
+        const struct wait w = wait_at(s, e);
+        return w.waits && !device_id_some(w.ringing);
+    }
+    return has_act(s, e, change) || (change == ACTS_ENDS && may_end_unanswered(s, e));
+}
+
+/* -- A device that loses its node. -- */
+
+/* A device may learn of an earlier fault only at a keepalive, unless it has registered since. */
+static void judge_loss(struct service_judge *s, const struct event *e)
+{
+    const struct history *h = s->h;
+    const struct topology_timers *t = &h->topology->timers;
+    const int64_t at = e->at.us;
+    const struct calm_period *p = calm_during(&s->calm, at, at + TOLERANCE_TRANSIT_US);
+    const struct history_move *last = history_last_move(h, e->device, at - 1);
+    if (p == NULL || !p->acts || last == NULL || !proc_set_has(p->nodes, e->peer)) {
+        return;
+    }
+    if (last->at < p->from && at - p->from < t->phone_keepalive.us * (t->phone_misses + 1)) {
+        return;
+    }
+
+    if (e->reason == REASON_ORDERED) {
+        s->good[SERVICE_CHANGES]++;
+        return;
+    }
+    service_fail(s, SERVICE_CHANGES, e, "a device should stay with %s, but lost it (%s)",
+                 topology_name(h->topology, e->peer), reason_text(e->reason));
+}
+
+void service_judge_cause(struct service_judge *s, const struct event *e)
+{
+    if (e->kind == EVENT_DEVICE_LOST && history_kind(s->h, e->proc) == PROC_FLEET) {
+        judge_loss(s, e);
+        return;
+    }
+
+    /* Without its datagrams, a party takes the other for gone. */
+    const enum acts_change change = acts_change_of(s->h, e);
+    const int64_t until = e->at.us + s->margin_us + TOLERANCE_TRANSIT_US;
+    if (change == ACTS_NO_CHANGE || s->media_dropped ||
+        !service_is_own_call(&s->calm, e->call, until)) {
+        return;
+    }
+
+    if (has_cause(s, e, change)) {
+        s->good[SERVICE_CHANGES]++;
+    } else if (e->reason != REASON_NONE) {
+        service_fail(s, SERVICE_CHANGES, e, "nobody had acted, but a device had to %s (%s)",
+                     acts_change_text(change), reason_text(e->reason));
+    } else {
+        service_fail(s, SERVICE_CHANGES, e, "nobody had acted, but a device had to %s",
+                     acts_change_text(change));
+    }
+}

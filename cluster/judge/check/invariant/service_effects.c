@@ -1,0 +1,219 @@
+/* The second rule of CALL-4 at the phones and gateways: an act has the effects of its row (acts.h).
+ * An act is not judged if another one crossed it. */
+#include "cluster/judge/check/invariant/service.h"
+
+#include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/tolerance.h"
+#include "cluster/judge/check/invariant/acts.h"
+#include "node/base/event_values.h"
+#include "node/base/minmax.h"
+
+#include <string.h>
+
+/* What a call's phones and gateways logged before an act, and soon after. */
+struct around {
+    enum leg state;           /* of the person's own leg, before the act */
+    struct acts_effects seen; /* after it */
+    bool crossed;             /* another party pressed a key just before */
+    bool released;            /* a party hung up just before, or soon after */
+};
+
+static void note_before(struct around *a, const struct event *e, const struct event *act)
+{
+    const bool own = device_id_eq(e->device, act->device);
+    if (e->kind == EVENT_CALL_STATE && own) {
+        a->state = event_call_state_leg(e);
+    } else if (event_is_ring(e) && own) {
+        a->state = LEG_RINGING;
+    }
+
+    if (e->at.us > act->at.us - TOLERANCE_TRANSIT_US) {
+        a->crossed = a->crossed || (e->kind == EVENT_KEY_PRESSED && !own);
+        a->released = a->released || service_is_release(e);
+    }
+}
+
+static struct around look_around(const struct service_judge *s, const struct event *act,
+                                 int64_t until)
+{
+    const struct history *h = s->h;
+    const struct key_index_row row = key_index_of(&h->index.by_call, act->call.v);
+    const int64_t after = act->at.us - s->margin_us;
+    struct around a = {.state = LEG_IDLE};
+
+    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool own = device_id_eq(e->device, act->device);
+        if (!call_id_eq(e->call, act->call) || history_kind(h, e->proc) != PROC_FLEET) {
+            continue;
+        }
+
+        if (e < act) {
+            note_before(&a, e, act);
+        } else {
+            a.released = a.released || service_is_release(e);
+        }
+        if (e > act || (!own && e->at.us > after)) {
+            *(own ? &a.seen.own : &a.seen.other) |= ACTS_BIT(acts_change_of(h, e));
+        }
+    }
+    return a;
+}
+
+static bool is_up(const struct history_leg *leg, int64_t at)
+{
+    return leg->begin_us <= at && (leg->open || leg->end_us >= at);
+}
+
+/* The leg at which the key was pressed, if its call had two parties, the other was in no second
+ * call, and a node of the period controlled both. Else NULL. */
+static const struct history_leg *plain_leg(const struct service_judge *s,
+                                           const struct calm_period *p, const struct event *act)
+{
+    const struct history *h = s->h;
+    const int64_t at = act->at.us;
+    const struct key_index_row row = key_index_of(&h->index.legs_by_call, act->call.v);
+    const struct history_leg *own = NULL;
+    uint32_t parties = 0;
+
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct history_leg *leg = &h->legs[row.at[i]];
+        const bool joins_later = call_id_some(leg->moved_from) && event_key_completes(act);
+        if (!call_id_eq(leg->call, act->call) || !is_up(leg, at) || joins_later) {
+            continue;
+        }
+
+        /* A desktop has no control of a call that its PG side did not see begin. */
+        const bool is_old = leg->begin_us < p->from;
+        if ((is_old && (leg->preserved || leg->open || proc_id_some(act->peer))) ||
+            !calm_serves(&s->calm, p, leg->device, at, at + TOLERANCE_KEY_US)) {
+            return NULL;
+        }
+
+        parties++;
+        const int64_t since = max(at - TOLERANCE_KEY_US, leg->begin_us + 1);
+        if (device_id_eq(leg->device, act->device)) {
+            own = leg;
+        } else if (consultation_leg(h, leg, since, at + TOLERANCE_KEY_US) != NULL) {
+            return NULL;
+        }
+    }
+    return parties == 2 ? own : NULL;
+}
+
+/* A completion needs a consultation that was answered, and that neither of its parties has left.
+ * Every other key needs that there is none. */
+static bool fits(const struct history *h, const struct event *act, const struct history_leg *leg,
+                 enum leg state)
+{
+    const int64_t at = act->at.us;
+    const enum key key = event_key(act);
+    const struct history_leg *consult = consultation_leg(h, leg, at - TOLERANCE_TRANSIT_US, at - 1);
+    if ((unsigned)state >= LEG_COUNT || (acts_of_key(key)->states & ACTS_BIT(state)) == 0) {
+        return false;
+    }
+
+    if (event_key_completes(act)) {
+        return consult != NULL && consult->answer_us != 0 && consult->answer_us < at &&
+               (consult->reason != REASON_HUNG_UP || consult->end_us > at + TOLERANCE_KEY_US);
+    }
+    return consult == NULL &&
+           (act->text[0] != '\0' || (key != KEY_TRANSFER && key != KEY_CONFERENCE));
+}
+
+static bool has_control(const struct service_judge *s, const struct calm_period *p,
+                        const struct event *act)
+{
+    struct agent_info agent;
+    return !proc_id_some(act->peer) ||
+           (topology_agent_by_device(s->h->topology, act->device, &agent) &&
+            calm_has_pair(&s->calm, p, agent.pair) &&
+            s->h->topology->policies.control != CONTROL_UNTIL_CLEAR);
+}
+
+static void judge_effects(struct service_judge *s, const struct event *act, const struct around *a,
+                          bool overtaken)
+{
+    const struct acts_row *row = acts_of_key(event_key(act));
+    const bool own_call = service_is_own_call(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US);
+    const struct acts_effects *due = own_call ? &row->must : &row->old;
+    const uint32_t own = due->own & ~a->seen.own;
+    const uint32_t other = due->other & ~a->seen.other;
+
+    if ((own | other) == 0) {
+        s->good[SERVICE_ACTS] += (due->own | due->other) != 0;
+    } else if (!overtaken) {
+        service_fail(s, SERVICE_ACTS, act, "after the act \"%s\", %s should %s, but did not",
+                     row->name, own != 0 ? "the phone" : "the other party",
+                     acts_change_text((enum acts_change)__builtin_ctz(own != 0 ? own : other)));
+    }
+}
+
+/* A node may refuse the call, and the caller may leave before the node has answered. A trunk may
+ * first try a node that is silent. */
+static void judge_dial(struct service_judge *s, const struct calm_period *p,
+                       const struct event *act)
+{
+    const struct history *h = s->h;
+    const int64_t due = act->at.us + TOLERANCE_KEY_US;
+    struct device_info info;
+    if (!p->acts || !topology_device_place(h->topology, act->device, &info) || info.trunk ||
+        !service_is_simulated(h, act->device, act->at.us, due)) {
+        return;
+    }
+
+    const struct key_index_row row = service_events_of(h, act->device, act->at.us, due);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        const bool leaves =
+            e->kind == EVENT_PERSON_ACTED && event_key(e) == KEY_HANGUP && !call_id_some(e->call);
+        if (!device_id_eq(e->device, act->device) || e <= act) {
+            continue;
+        }
+
+        if (leaves || e->kind == EVENT_KEY_REFUSED) {
+            return;
+        }
+        if (acts_change_of(h, e) == ACTS_DIALS && strcmp(e->text, act->text) == 0) {
+            s->good[SERVICE_ACTS]++;
+            return;
+        }
+    }
+    service_fail(s, SERVICE_ACTS, act, "a call to %s should begin, but its node did not answer",
+                 act->text);
+}
+
+void service_judge_act(struct service_judge *s, const struct event *act)
+{
+    const int64_t at = act->at.us;
+    const int64_t due = at + TOLERANCE_KEY_US;
+    const enum key key = event_key(act);
+    const struct calm_period *p = calm_during(&s->calm, at, due);
+    if (p != NULL && key == KEY_DIAL) {
+        judge_dial(s, p, act);
+        return;
+    }
+
+    const struct history_leg *leg = p != NULL ? plain_leg(s, p, act) : NULL;
+    if (leg == NULL || !has_control(s, p, act)) {
+        return;
+    }
+
+    struct around a = look_around(s, act, due);
+    if (!fits(s->h, act, leg, a.state)) {
+        return;
+    }
+
+    const bool is_held = (a.seen.own & ACTS_BIT(ACTS_IS_HELD)) != 0;
+    const bool overtaken = a.crossed || is_held || (a.released && key != KEY_HANGUP);
+    if (key == KEY_TRANSFER_BLIND) {
+        service_judge_arrival(s, act, overtaken);
+        return;
+    }
+
+    /* A consultation is another call. */
+    if (consultation_leg(s->h, leg, at, due) != NULL) {
+        a.seen.own |= ACTS_BIT(ACTS_DIALS);
+    }
+    judge_effects(s, act, &a, overtaken);
+}
