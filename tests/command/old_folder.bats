@@ -153,3 +153,22 @@ waits_for_pub() {
     more_records
     rehome down --verdict
 }
+
+@test "the records of an old controller side are not judged until it has started again" {
+    sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"
+    rehome up --topology "$BATS_TEST_TMPDIR/site.yaml" --quiet
+    tcd_2() { { rehome check --json || true; } | jq -r '.checks[] | select(.id == "TCD-2").verdict'; }
+
+    rehome kill icma --how stop --no-wait --quiet
+    copy icma
+    rehome start icma --quiet
+    rehome wait "icm[0].tcd_rows >= $(rehome status --json | jq '.icm[0].tcd_rows + 3')" --timeout 60s --quiet
+    rehome kill icma --how stop --no-wait --quiet
+    put_back icma
+    [ "$(tcd_2)" = inconclusive ]
+
+    rehome start icma --quiet
+    healthy
+    records_pass() { [ "$(tcd_2)" = pass ]; }
+    eventually 30 records_pass
+}

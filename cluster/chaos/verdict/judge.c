@@ -153,7 +153,10 @@ enum err judge_limit(const struct cluster *c, struct runfile *runfile, int64_t u
 static int fetch_records(const struct cluster *c)
 {
     TRY(faults_check_readable(c, design_kind(&c->topology, PROC_ICM)));
-    return backend_fetch(c, true);
+    TRY(backend_fetch(c, true));
+
+    disk_loss_mark_old_records(c);
+    return OUTCOME_DONE;
 }
 
 /* The steps of the run, with any lapse of its faults. The caller frees the result, which may be

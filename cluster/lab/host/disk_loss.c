@@ -1,5 +1,6 @@
 #include "cluster/lab/host/disk_loss.h"
 
+#include "cluster/judge/recording/runfile.h"
 #include "cluster/lab/host/disk_witness.h"
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/machines.h"
@@ -431,6 +432,23 @@ static int mark_if_lost(const struct cluster *c, struct proc_id id, bool release
     UNREACHABLE("every state of a folder is handled");
 }
 
+static const char *late_path(const struct cluster *c, struct proc_id id, char ret[WORKDIR_PATH_MAX])
+{
+    workdir_proc_path(c, topology_name(&c->topology, id), LOGGER_FILE RUNFILE_LATE, ret,
+                      WORKDIR_PATH_MAX);
+    return ret;
+}
+
+void disk_loss_mark_old_records(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    const uint64_t old = disk_loss_survey(c, design_kind(&c->topology, PROC_ICM)).old;
+    PROC_SET_EACH (id, old) {
+        err_ignore(workdir_write(late_path(c, id, path), "", 0),
+                   "the old copy then passes for current");
+    }
+}
+
 int disk_loss_prepare(const struct cluster *c, struct proc_id id)
 {
     char path[WORKDIR_PATH_MAX];
@@ -444,6 +462,7 @@ int disk_loss_prepare(const struct cluster *c, struct proc_id id)
     }
     if (!backend_of(c)->away) {
         disk_witness_link(c, id);
+        (void)unlink(late_path(c, id, path));
     }
     return OUTCOME_DONE;
 }

@@ -17,6 +17,8 @@ void disk_loss_note_starts(const struct cluster *c, uint64_t procs);
 MUST_CHECK int disk_loss_accept_restored(const struct cluster *c);
 /* Put the events and call logs back into the wiped and old folders of this machine. */
 void disk_loss_restore_events(const struct cluster *c);
+/* Keep the call records in an old folder out of a verdict, until its controller side starts. */
+void disk_loss_mark_old_records(const struct cluster *c);
 /* Remove what is kept of a process that has left the topology. */
 void disk_loss_forget(const struct cluster *c, const char *name);
 
