@@ -29,7 +29,7 @@ simulate() {
     db=$(jq -r .run "$out.first")/run.db
 }
 
-in_pieces() { jq_true 'any(.checks[]; .observed | contains("in all parts of the run"))' "$1"; }
+in_pieces() { jq_true 'any(.checks[]; .observed | contains("in all pieces of the run"))' "$1"; }
 facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.checks[] | {id, verdict}]}' "$1"; }
 
 # bats test_tags=computes

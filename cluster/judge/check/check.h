@@ -14,7 +14,7 @@
 #define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 #define CHECK_FINDINGS_MAX \
-    36 /* of the trimmed parts of a run: one for each invariant, and RECORD */
+    36 /* of the trimmed pieces of a run: one for each invariant, and RECORD */
 #define CHECK_START_TRIMMED "the start of the scenario was trimmed to keep the disk budget"
 
 struct promise;
@@ -41,8 +41,8 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
 enum verdict check_sum_up(struct check_result *results, size_t n);
 
 /* The two halves of check_run, for a history that has its ledger. The first judges the invariants
- * in this part of the run alone. The second adds the findings of trimmed parts and the promises to
- * these `n` results. */
+ * in this piece of the run alone. The second adds the findings of trimmed pieces and the promises
+ * to these `n` results. */
 size_t check_part(const struct history *h, struct check_result results[CHECK_RESULTS_MAX]);
 size_t check_conclude(const struct history *h, const struct promise *promises, size_t promises_n,
                       struct check_result results[CHECK_RESULTS_MAX], size_t n,

@@ -45,7 +45,7 @@ void piece_results_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t 
 
 void piece_results_report_pass(struct check_result *result)
 {
-    check_report(result, VERDICT_PASS, "%llu cases in all parts of the run, and no violation",
+    check_report(result, VERDICT_PASS, "%llu cases in all pieces of the run, and no violation",
                  (unsigned long long)result->cases.judged);
 }
 
@@ -77,7 +77,7 @@ size_t piece_results_recall(const struct check_result *finding, struct check_res
         r->stood_still = finding->stood_still;
         memcpy(r->observed, finding->observed, sizeof r->observed);
     } else if (r->verdict != VERDICT_PASS && !is_blind(r) && finding->cases.judged > 0) {
-        piece_results_report_pass(r); /* the last part had nothing to judge */
+        piece_results_report_pass(r); /* the last piece had nothing to judge */
     }
     return n;
 }

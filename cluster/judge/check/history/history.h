@@ -173,12 +173,12 @@ struct history_busy {
     int64_t until;  /* end of the unbroken sequence of legs */
 };
 
-/* The part of a long run that a history is judged for (ADR 0038). All zero: the whole run. */
+/* The piece of a long run that a history is judged for (ADR 0038). All zero: the whole run. */
 struct history_part {
     int64_t cut_us; /* of the events before it, only those that give the state are left */
     int64_t from_us, until_us; /* what happened in between is judged; until_us 0: up to the end */
     int64_t began_us;          /* the start of the whole run, if it was cut */
-    int64_t next_cut_us; /* of the next part, which cannot judge a call that began before it */
+    int64_t next_cut_us; /* of the next piece, which cannot judge a call that began before it */
     /* The faults and the end of the whole run, if that is known to go on after this history. */
     const struct history *outline;
 };
@@ -212,7 +212,7 @@ struct history {
     int64_t clock_error_us[PROCS_MAX + 1];
     struct margin margins[PROCS_MAX + 1]; /* that bound later on, if the clock was measured again */
     struct history_part part;
-    const struct check_result *findings; /* what the judges found in earlier parts */
+    const struct check_result *findings; /* what the judges found in earlier pieces */
     size_t findings_n;
 
     /* Filled in by history_prepare. */
@@ -248,9 +248,9 @@ struct history {
 void history_prepare(struct history *h);
 void history_free(struct history *h);
 
-/* Whether what happened at `at` is judged with this history, and not with another part. */
+/* Whether what happened at `at` is judged with this history, and not with another piece. */
 bool history_covers(const struct history *h, int64_t at);
-/* The same for a moment of a call. A call that was up at a cut belongs to the part before. */
+/* The same for a moment of a call. A call that was up at a cut belongs to the piece before. */
 bool history_covers_call(const struct history *h, struct call_id call, int64_t at);
 bool history_covers_leg(const struct history *h, const struct history_leg *leg);
 /* How far the process's times may be off at `at`, with the drift since they were measured. */
@@ -273,7 +273,7 @@ uint32_t history_fault_index(const struct history *h);
 const struct history_outage *history_fault(const struct history *h);
 /* When the last fault began or ended; begin_us if there was none. A long standstill of the machine
  * counts as a fault, and so do a changed Raft message, a forced timeout and an ordered
- * registration. If a later part is known to have one, this is end_us. */
+ * registration. If a later piece is known to have one, this is end_us. */
 int64_t history_calm_since(const struct history *h);
 /* The same without the faults of the private network, for a check of nodes and devices. */
 int64_t history_visible_calm_since(const struct history *h);

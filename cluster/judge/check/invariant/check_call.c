@@ -377,7 +377,7 @@ struct check_gaps check_call_gaps(const struct history *h)
         }
 
         if (leg->open && h->part.until_us != 0) {
-            cases_excuse(&t.cases, 1, "the talk outlasted the part of the run in which it began");
+            cases_excuse(&t.cases, 1, "the talk outlasted the piece of the run in which it began");
             continue;
         }
 

@@ -407,7 +407,7 @@ static bool is_gone(const struct history *h, const struct stored_rows *stored,
                                   stored_rows_lost(stored, leg->moved_from, device));
 }
 
-/* Whether the entry belongs to the part of the run that is judged. The leg of a call record may
+/* Whether the entry belongs to the piece of the run that is judged. The leg of a call record may
  * have been trimmed; the record itself then tells when it began. */
 static bool is_covered(const struct history *h, const struct ledger_entry *entry)
 {
@@ -420,7 +420,7 @@ static bool is_covered(const struct history *h, const struct ledger_entry *entry
            !history_is_trimmed(h, tracked_legs_earliest_us(h, row));
 }
 
-/* Whether this part has a record of a call that was up at its cut. The part before may have ended
+/* Whether this piece has a record of a call that was up at its cut. The piece before may have ended
  * too early to see it. */
 static bool has_late_row(const struct history *h, const struct ledger_entry *entry)
 {
@@ -512,7 +512,7 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
     const bool bad = entry->found >= LEDGER_LOST && entry->found != LEDGER_LEFT_OUT;
     if (leg->open || ((bad || entry->found == LEDGER_UNSEEN) && too_recent(h, entry))) {
         entry->found = LEDGER_LEFT_OUT;
-        return h->part.until_us != 0 ? "the leg outlasted the part of the run in which it began"
+        return h->part.until_us != 0 ? "the leg outlasted the piece of the run in which it began"
                                      : NOT_DUE;
     }
     if (entry->waits && entry->found != LEDGER_DUPLICATE) {
