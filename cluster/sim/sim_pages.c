@@ -3,14 +3,11 @@
 #include "node/base/err.h"
 #include "node/base/memory.h"
 
-#include <malloc.h>
 #include <sys/mman.h>
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
-#define SPARES_MAX     32        /* further blocks are unmapped */
-#define HEAP_BLOCK_MAX (8 << 20) /* above the ring of a session */
-#define HEAP_KEPT      (1 << 30) /* of address space, which is mostly such rings */
+#define SPARES_MAX 32 /* further blocks are unmapped */
 
 static struct spare {
     void *memory;
@@ -22,10 +19,6 @@ static bool recycles;
 void sim_pages_recycle(void)
 {
     recycles = true;
-
-    /* malloc, too, would hand its memory back to the kernel after each run. */
-    (void)mallopt(M_MMAP_THRESHOLD, HEAP_BLOCK_MAX);
-    (void)mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
 }
 
 static bool is_swap_used(void)
