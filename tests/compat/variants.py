@@ -34,7 +34,6 @@ ADDED = {
     "read": "local",
     "client_timeout": "200ms",
     "snapshot_every": "40",
-    "fickle_percent": "10",
     "partition": "[islands]",
     "needs": "[majority]",
     "table": "[{test: a test, action: an action, expected: a hope, result: REG-1}]",
@@ -52,6 +51,7 @@ ADDED = {
 NOT_ADDED = {
     "name", "number", "title", "backends", "topology", "target", "triggers", "given", "when", "then", "finally",  # each has or gets them
     "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
+    "fickle_percent",  # a call that rings out keeps its gateway from home for longer than the scenarios wait
     "raft_bug",  # it is meant to fail
     "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
 }
@@ -96,6 +96,8 @@ def all_cases(files: Path) -> list[Case]:
     for path in sorted(path for kind in KINDS for path in (files / kind).rglob("*.yaml")):
         text = path.read_text(encoding="utf-8")
         fields = [field for field in ADDED if is_addable(text, field)]
+        if path.parent.name == "lessons" and "reads" in fields:
+            fields.remove("reads")  # a linearizable read makes an entry, which changes the indexes that a lesson waits for
         cases += [Case(str(path.relative_to(files).with_suffix("")), field) for field in (UNCHANGED, *fields)]
     return cases
 
