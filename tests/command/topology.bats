@@ -18,6 +18,9 @@ teardown() {
         run "$REHOME" topology check "$file"
         [ "$status" = 0 ]
         [[ "$output" == *"$file is fine: "* ]]
+        if [[ "$file" == */lesson-seven.yaml ]]; then
+            output=${output/warning: raft.pre_vote is off/} # as in the Raft paper, whose figure it plays
+        fi
         [[ "$output" != *"warning: "* ]]
     done
 }
