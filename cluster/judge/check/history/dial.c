@@ -71,6 +71,36 @@ bool dial_may_be_forwarded(const struct history *h, const struct history_leg *ca
            outages_unlogged(h, call_id_owner(caller->call), at, at + TOLERANCE_TRANSIT_US);
 }
 
+static bool has_left_unnamed(const struct history *h, const struct event *taken)
+{
+    const int64_t margin_us = 2 * history_clock_margin_us(h);
+    const struct key_index_row row = key_index_of(&h->index.by_device, taken->device.v);
+    const size_t from = history_from(h, taken->at.us - TOLERANCE_KEY_US - margin_us);
+
+    for (uint32_t i = key_index_before(row, from);
+         i < row.n && h->events[row.at[i]].at.us <= taken->at.us + margin_us; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_PERSON_ACTED && event_key(e) == KEY_HANGUP && !call_id_some(e->call) &&
+            device_id_eq(e->device, taken->device)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The device answers the node's first news of such a call with a hang-up. */
+bool dial_was_left_unnamed(const struct history *h, struct call_id call)
+{
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind == EVENT_KEY_TAKEN && event_key(e) == KEY_HANGUP && call_id_eq(e->call, call)) {
+            return has_left_unnamed(h, e);
+        }
+    }
+    return false;
+}
+
 const struct topology_dialled *dial_route_point(const struct history *h, const char *number)
 {
     struct device_info info;

@@ -20,6 +20,8 @@ bool dial_is_served(const struct history *h, const struct dial *dial);
 /* Whether a node says that it followed a forward at any time in the caller's call, or may have
  * followed one without a trace: it was of an older release, or its events are missing. */
 bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller);
+/* Whether the caller hung up before the node had named the call, so that the fleet logs no leg. */
+bool dial_was_left_unnamed(const struct history *h, struct call_id call);
 /* The dialled number that `number` is; or NULL. */
 const struct topology_dialled *dial_route_point(const struct history *h, const char *number);
 

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/ledger/ledger.h"
 
+#include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/ledger/custody.h"
 #include "cluster/judge/check/ledger/duplicates.h"
@@ -285,7 +286,7 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
 /* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
  * has not logged the leg yet, because the leg is still up or awaits its last media and wrap-up
  * data. Or the call never reached the phone, which was partitioned from the call's CallManager or
- * had missed the acknowledgement of its registration there. */
+ * had missed the acknowledgement of its registration there. Or its caller hung up at once. */
 static bool unlogged(const struct history *h, const struct history_row *row)
 {
     struct leg_times leg_times = leg_times_of(h, row);
@@ -297,7 +298,8 @@ static bool unlogged(const struct history *h, const struct history_row *row)
         struct device_id phone = topology_number(h->topology, row->instrument);
         bool missed_ack = agent_id_some(row->agent) && history_missed_ack(h, phone, row->at_us);
         return leg_times.first != HISTORY_FOREVER &&
-               (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack);
+               (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack ||
+                dial_was_left_unnamed(h, row->call));
     }
     return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
 }

@@ -1,5 +1,6 @@
 /* What the checks of outcomes excuse, and what they still catch. See also test_damage.c. */
 #include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
@@ -392,6 +393,25 @@ TEST(test_check_outcomes__a_ring_ends_unanswered_only_after_its_time_limit)
         at_phone(EVENT_CALL_END, 12, CALL, 20 * S + rang_us)->reason = REASON_NO_ANSWER;
         at_phone(EVENT_CALL_END, 11, CALL, 20 * S + rang_us)->reason = REASON_NO_ANSWER;
         assert_int_equal(judged_by(check_service_call_4), early ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+TEST(test_check_outcomes__a_call_lacks_its_leg_only_if_its_caller_has_just_hung_up)
+{
+    enum { JUST, LONG_AGO, ANOTHER_DEVICE, ANOTHER_CALL, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        acts(c == ANOTHER_DEVICE ? 12 : 11, KEY_HANGUP, c == ANOTHER_CALL ? CALL + 1 : 0,
+             c == LONG_AGO ? 15 * S : 20 * S - 1);
+
+        struct event *taken = good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1, 20 * S);
+        taken->device.v = 11;
+        taken->call.v = CALL;
+        taken->value = KEY_HANGUP;
+
+        good_run_finish();
+        assert_int_equal(dial_was_left_unnamed(&good, (struct call_id){CALL}), c == JUST);
+        history_free(&good);
     }
 }
 
