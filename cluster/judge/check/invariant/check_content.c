@@ -226,8 +226,8 @@ static uint32_t due_disposition(const struct content *c, const struct ledger_ent
 {
     const struct history_leg *leg = &c->h->legs[entry->leg];
     const int64_t until = max(row->at_us, leg->end_us) + TOLERANCE_KEY_US;
-    const struct calm_period *p = calm_during(&c->calm, until, until);
-    if (!service_is_own_call(&c->calm, leg->call, until) ||
+    const struct calm_period *p = calm_during(&c->calm, caller->begin_us - TOLERANCE_KEY_US, until);
+    if (p == NULL || !service_is_own_call(&c->calm, leg->call, until) ||
         !calm_has_pair(&c->calm, p, row->pair) || entry->rows_n != 1 ||
         caller->reason == REASON_CONFERENCED || dial_may_be_forwarded(c->h, caller) ||
         has_key_near_end(c->h, leg)) {

@@ -61,10 +61,28 @@ bool service_is_simulated(const struct history *h, struct device_id device, int6
     return true;
 }
 
+/* Whether nothing has befallen the party, its fleet or its node since its call began. */
+static bool was_spared(const struct calm *calm, const struct calm_period *p, const struct event *e,
+                       int64_t begin, int64_t until)
+{
+    const struct history *h = calm->h;
+    if (!calm_serves(calm, p, e->device, begin, until)) {
+        return false;
+    }
+    if (begin >= p->from) {
+        return true;
+    }
+
+    const struct proc_id server = history_server(h, e->device, begin);
+    return e->kind != EVENT_CALL_PRESERVED && proc_id_some(server) &&
+           history_healthy(h, e->proc, begin, until) && history_healthy(h, server, begin, until) &&
+           history_healthy(h, call_id_owner(e->call), begin, until);
+}
+
 bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t until)
 {
     const struct history *h = calm->h;
-    const struct calm_period *p = calm_during(calm, until, until);
+    const struct calm_period *p = calm_during(calm, until - 2 * TOLERANCE_KEY_US, until);
     if (p == NULL || !p->acts || !proc_set_has(p->nodes, call_id_owner(call)) ||
         sip_history_in_call(h, call)) {
         return false;
@@ -84,7 +102,7 @@ bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t u
         if (begin == 0) {
             begin = e->at.us - TOLERANCE_KEY_US;
         }
-        if (begin < p->from || !calm_serves(calm, p, e->device, begin, until) ||
+        if (!was_spared(calm, p, e, begin, until) ||
             !service_is_simulated(h, e->device, begin, until)) {
             return false;
         }

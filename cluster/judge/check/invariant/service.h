@@ -35,8 +35,9 @@ bool service_is_release(const struct event *e);
 /* Whether only a simulated person worked the device in from..until: no operator or CTI client. */
 bool service_is_simulated(const struct history *h, struct device_id device, int64_t from,
                           int64_t until);
-/* Whether the call is one among simulated people whose acts are all logged, and it was calm for
- * them from its start until `until`. No operator, CTI client or SIP device has a part in it. */
+/* Whether the call is one among simulated people whose acts are all logged, no fault has touched
+ * them since it began, and it is calm up to `until`. No operator, CTI client or SIP device has a
+ * part in it. */
 bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t until);
 
 /* Nothing happens to a person unless a person caused it (service_causes.c). */

@@ -145,7 +145,8 @@ static void judge_streams(struct service_judge *s, const struct event *end)
     const struct history *h = s->h;
     const int64_t until = end->at.us + TOLERANCE_TRANSIT_US;
     const struct streams all = streams_until(h, end);
-    if (all.open != 0 || s->media_dropped || !service_is_own_call(&s->calm, end->call, until)) {
+    if (all.open != 0 || s->media_dropped || calm_during(&s->calm, all.begin_us, until) == NULL ||
+        !service_is_own_call(&s->calm, end->call, until)) {
         return;
     }
 

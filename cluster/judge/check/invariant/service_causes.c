@@ -197,10 +197,10 @@ void service_judge_cause(struct service_judge *s, const struct event *e)
     if (has_cause(s, e, change)) {
         s->good[SERVICE_CHANGES]++;
     } else if (e->reason != REASON_NONE) {
-        service_fail(s, SERVICE_CHANGES, e, "nobody had acted, but a device had to %s (%s)",
+        service_fail(s, SERVICE_CHANGES, e, "without an act, a device should not %s, but did (%s)",
                      acts_change_text(change), reason_text(e->reason));
     } else {
-        service_fail(s, SERVICE_CHANGES, e, "nobody had acted, but a device had to %s",
+        service_fail(s, SERVICE_CHANGES, e, "without an act, a device should not %s, but did",
                      acts_change_text(change));
     }
 }

@@ -382,6 +382,21 @@ TEST(test_check_outcomes__an_end_without_an_act_is_judged_only_among_our_own_peo
     }
 }
 
+TEST(test_check_outcomes__a_call_from_before_the_calm_is_judged_if_the_fault_was_elsewhere)
+{
+    for (int elsewhere = 0; elsewhere <= 1; elsewhere++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        call_rings();
+
+        const struct proc_id whom = elsewhere ? GOOD_PUB : GOOD_SUB1;
+        good_run_fault(EVENT_FAULT, whom, "hang", 21 * S);
+        good_run_fault(EVENT_HEAL, whom, "hang", 22 * S);
+        at_phone(EVENT_CALL_END, 12, CALL, 40 * S)->reason = REASON_HUNG_UP;
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, elsewhere);
+    }
+}
+
 TEST(test_check_outcomes__a_ring_ends_unanswered_only_after_its_time_limit)
 {
     for (int early = 0; early <= 1; early++) {
