@@ -121,6 +121,21 @@ static bool is_taken_over(const struct history *h, struct device_id point, struc
     return false;
 }
 
+/* Whether the caller left before the call's node had to notice that `owner` fell silent. Until then
+ * that node waits for an answer to its offer, and makes none to a new owner. */
+static bool left_unnoticed(const struct history *h, struct proc_id owner,
+                           const struct history_leg *leg, int64_t since_us)
+{
+    for (HISTORY_OUTAGES(i, h, since_us, since_us)) {
+        const struct history_outage *o = &h->outages[i];
+        if (proc_id_eq(o->proc, owner) && o->fault == FAULT_POWER &&
+            leg->end_us < o->from + expect_detection_us(h)) {
+            return leg->reason == REASON_ABANDONED;
+        }
+    }
+    return false;
+}
+
 /* Whether the node that owned the route point was dead when the call began, and no other node took
  * over before the call ended, as happens without a quorum. A hung owner counts only if the call was
  * refused: if the caller hangs up instead, the owner processes the call when it resumes. */
@@ -134,7 +149,9 @@ static bool had_no_owner(const struct history *h, struct device_id point,
 
     /* A new call to a route point without an owner is refused, but one that returns waits. */
     const bool missing = proc_id_some(owner) ? dead : since_us > leg->begin_us;
-    return leg->answer_us == 0 && missing && !is_taken_over(h, point, owner, since_us, leg->end_us);
+    return leg->answer_us == 0 && missing &&
+           (!is_taken_over(h, point, owner, since_us, leg->end_us) ||
+            left_unnoticed(h, owner, leg, since_us));
 }
 
 /* Whether the controller routed the call to `agent` (none: to any agent) by time `by`. The call

@@ -59,6 +59,28 @@ TEST(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_reco
     }
 }
 
+TEST(test_ledger_faults__a_caller_may_leave_before_the_loss_of_power_is_noticed)
+{
+    enum { POWER, CRASH, WAITS_LONG, CASES };
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        struct event *owner = good_run_event(EVENT_OWNER_CHANGED, GOOD_PUB, T - 9000 * GOOD_MS);
+        owner->device.v = GOOD_ROUTE_POINT;
+        owner->peer = GOOD_PUB;
+        owner->epoch = 4;
+        good_run_fault(EVENT_FAULT, GOOD_PUB, c == CRASH ? "crash" : "power", T);
+
+        owner = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB2, T + 850 * GOOD_MS);
+        owner->device.v = GOOD_ROUTE_POINT;
+        owner->peer = GOOD_SUB2;
+        owner->epoch = 5;
+
+        const uint32_t caller = caller_at(800, c == WAITS_LONG ? 6500 : 900, false);
+        good_legs[caller].reason = REASON_ABANDONED;
+        assert_int_equal(found_at(caller) == LEDGER_LOST, c != POWER);
+    }
+}
+
 /* A caller waits at a route point whose node dies. Then the node with the active PG side's CTI
  * Manager dies. That allows three truncated call records: one for the first crash, one for the PG
  * switch, and one from the new side, which finds the call at the route point just before it is
