@@ -86,7 +86,7 @@ static uint64_t with_room(struct schedule *s, struct instant now, uint64_t nodes
 
 static struct proc_id draw_node(struct schedule *s, uint64_t nodes)
 {
-    struct proc_id all[NODES_MAX];
+    struct proc_id all[NODES_MAX] = {{0}};
     uint32_t n = 0;
     PROC_SET_EACH (node, nodes) {
         all[n++] = node;

@@ -81,6 +81,12 @@ bool acts_is_act(const struct event *e)
            acts_of_key(event_key(e)) != NULL;
 }
 
+bool acts_is_transfer(const struct event *e)
+{
+    return acts_is_act(e) &&
+           (event_key(e) == KEY_TRANSFER_BLIND || event_key(e) == KEY_TRANSFER_COMPLETE);
+}
+
 static enum acts_change change_to(enum leg state)
 {
     if (state == LEG_CONNECTED) {

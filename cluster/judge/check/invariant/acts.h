@@ -51,6 +51,8 @@ const struct acts_desktop_row *acts_desktop_rows(size_t *ret_n);
 
 /* Whether a fleet logs with `e` that a person has pressed a key, which event_key tells. */
 bool acts_is_act(const struct event *e);
+/* Whether it is an act that sends the other party on to a third. */
+bool acts_is_transfer(const struct event *e);
 /* The change that a fleet logs with `e`. */
 enum acts_change acts_change_of(const struct history *h, const struct event *e);
 /* "ring" */

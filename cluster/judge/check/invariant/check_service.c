@@ -32,7 +32,7 @@ static void judge_event(struct service_judge *s, const struct calm_period *p, co
         return;
     }
 
-    service_judge_cause(s, e);
+    service_causes_judge(s, e);
     if (sip_history_in_call(h, e->call) ||
         !calm_serves(&s->calm, p, e->device, e->at.us, e->at.us + TOLERANCE_KEY_US)) {
         return;
@@ -41,11 +41,11 @@ static void judge_event(struct service_judge *s, const struct calm_period *p, co
     if (refused) {
         judge_refusal(s, e);
     } else if (acts_is_act(e)) {
-        service_judge_act(s, e);
+        service_effects_judge(s, e);
     } else if (dial_begins(h, e)) {
-        service_judge_arrival(s, e, false);
+        service_arrival_judge(s, e, false);
     } else {
-        service_judge_audio(s, e);
+        service_audio_judge(s, e);
     }
 }
 
@@ -64,7 +64,7 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
             judge_event(&s, p, &h->events[i]);
         }
     }
-    service_judge_desktops(&s);
+    service_desktops_judge(&s);
     forwards_free(&s.forwards);
     calm_free(&s.calm);
 

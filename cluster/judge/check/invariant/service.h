@@ -40,14 +40,14 @@ bool service_is_simulated(const struct history *h, struct device_id device, int6
  * part in it. */
 bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t until);
 
-/* Nothing happens to a person unless a person caused it (service_causes.c). */
-void service_judge_cause(struct service_judge *s, const struct event *e);
-/* Each act has its whole effect (service_effects.c), also in the audio (service_audio.c). */
-void service_judge_act(struct service_judge *s, const struct event *act);
-void service_judge_audio(struct service_judge *s, const struct event *e);
+/* Nothing happens to a person unless a person caused it. */
+void service_causes_judge(struct service_judge *s, const struct event *e);
+/* Each act has its whole effect, also in the audio. */
+void service_effects_judge(struct service_judge *s, const struct event *act);
+void service_audio_judge(struct service_judge *s, const struct event *e);
 /* `e` begins a dialled leg, or is the key of a blind transfer. If `overtaken`, it cannot fail. */
-void service_judge_arrival(struct service_judge *s, const struct event *e, bool overtaken);
-/* Both rules for the desktops (service_desktops.c). */
-void service_judge_desktops(struct service_judge *s);
+void service_arrival_judge(struct service_judge *s, const struct event *e, bool overtaken);
+/* Both rules for the desktops. */
+void service_desktops_judge(struct service_judge *s);
 
 #endif

@@ -106,7 +106,7 @@ static void judge_number(struct service_judge *s, const struct event *dialled,
     }
 }
 
-void service_judge_arrival(struct service_judge *s, const struct event *e, bool overtaken)
+void service_arrival_judge(struct service_judge *s, const struct event *e, bool overtaken)
 {
     const struct calm *calm = &s->calm;
     const struct topology *t = s->h->topology;

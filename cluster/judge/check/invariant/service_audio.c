@@ -162,7 +162,7 @@ static void judge_streams(struct service_judge *s, const struct event *end)
     }
 }
 
-void service_judge_audio(struct service_judge *s, const struct event *e)
+void service_audio_judge(struct service_judge *s, const struct event *e)
 {
     const enum acts_change change = acts_change_of(s->h, e);
     if (change == ACTS_TALKS) {

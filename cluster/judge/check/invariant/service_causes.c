@@ -76,8 +76,7 @@ static void note_wait(const struct history *h, const struct event *e, const stru
 {
     const enum acts_change change = acts_change_of(h, e);
     const bool settled = e->at.us < at->at.us - TOLERANCE_KEY_US;
-    const bool transfers = acts_is_act(e) && (event_key(e) == KEY_TRANSFER_BLIND ||
-                                              event_key(e) == KEY_TRANSFER_COMPLETE);
+    const bool transfers = acts_is_transfer(e);
     const bool leaves = change == ACTS_ENDS && is_hang_up(e) && !device_id_eq(e->device, w->sender);
 
     if (change == ACTS_DIALS || transfers) {
@@ -179,7 +178,7 @@ static void judge_loss(struct service_judge *s, const struct event *e)
                  topology_name(h->topology, e->peer), reason_text(e->reason));
 }
 
-void service_judge_cause(struct service_judge *s, const struct event *e)
+void service_causes_judge(struct service_judge *s, const struct event *e)
 {
     if (e->kind == EVENT_DEVICE_LOST && history_kind(s->h, e->proc) == PROC_FLEET) {
         judge_loss(s, e);

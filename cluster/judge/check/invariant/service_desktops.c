@@ -207,7 +207,7 @@ static void judge_agent(struct service_judge *s, const struct topology_agent *ag
     }
 }
 
-void service_judge_desktops(struct service_judge *s)
+void service_desktops_judge(struct service_judge *s)
 {
     const struct topology *t = s->h->topology;
     for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {

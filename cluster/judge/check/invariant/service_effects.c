@@ -25,6 +25,8 @@ static void note_before(struct around *a, const struct event *e, const struct ev
         a->state = event_call_state_leg(e);
     } else if (event_is_ring(e) && own) {
         a->state = LEG_RINGING;
+    } else if (acts_is_transfer(e) && !own) {
+        a->state = LEG_RINGBACK; /* the fleet does not log that a leg waits again */
     }
 
     if (e->at.us > act->at.us - TOLERANCE_TRANSIT_US) {
@@ -183,7 +185,7 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
                  act->text);
 }
 
-void service_judge_act(struct service_judge *s, const struct event *act)
+void service_effects_judge(struct service_judge *s, const struct event *act)
 {
     const int64_t at = act->at.us;
     const int64_t due = at + TOLERANCE_KEY_US;
@@ -207,7 +209,7 @@ void service_judge_act(struct service_judge *s, const struct event *act)
     const bool is_held = (a.seen.own & ACTS_BIT(ACTS_IS_HELD)) != 0;
     const bool overtaken = a.crossed || is_held || (a.released && key != KEY_HANGUP);
     if (key == KEY_TRANSFER_BLIND) {
-        service_judge_arrival(s, act, overtaken);
+        service_arrival_judge(s, act, overtaken);
         return;
     }
 

@@ -294,6 +294,22 @@ TEST(test_check_outcomes__a_key_is_judged_unless_the_other_party_has_two_calls)
     }
 }
 
+TEST(test_check_outcomes__a_party_that_was_transferred_cannot_hold_until_it_is_answered)
+{
+    for (int transferred = 0; transferred <= 1; transferred++) {
+        begin();
+        (void)good_run_talk(5001, CALL, 15 * S, 30 * S);
+        at_phone(EVENT_MEDIA_BEGIN, 1, CALL, 16 * S - 1)->value = GOOD_GATEWAY;
+        at_phone(EVENT_CALL_STATE, 1, CALL, 16 * S)->value = LEG_CONNECTED;
+        if (transferred) {
+            at_phone(EVENT_KEY_PRESSED, 2, CALL, 18 * S)->value = KEY_TRANSFER_BLIND;
+        }
+        at_phone(EVENT_KEY_PRESSED, 1, CALL, 20 * S)->value = KEY_HOLD;
+
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, !transferred);
+    }
+}
+
 TEST(test_check_outcomes__a_leg_counts_no_audio_only_if_its_stream_was_stopped_or_handed_on)
 {
     enum { HELD_AT_ONCE, TO_ITSELF, HELD_LATER, SILENT, CASES };
