@@ -279,6 +279,23 @@ static bool has_device_majority(const struct expected_service *p, struct proc_id
     return topology_proc_of(t, router)->side == SIDE_A ? 2 * reached >= all : 2 * reached > all;
 }
 
+/* Such a side keeps its paths, and so the majority, although it can grant no epoch. */
+static bool routes_with_bad_disk(const struct expected_service *p, struct proc_id side)
+{
+    bool bad_disk = false;
+    for (HISTORY_OUTAGES(i, p->h, p->at, p->at)) {
+        const struct history_outage *o = &p->h->outages[i];
+        if (p->at >= o->until || !proc_id_eq(o->proc, side) || o->net == FAULT_NET_PRIVATE) {
+            continue;
+        }
+        if (fault_row(o->fault)->target != FAULT_TARGET_DISK) {
+            return false;
+        }
+        bad_disk = true;
+    }
+    return bad_disk && proc_set_has(p->unpaired, side) && routes_alone(p->h, side, p->at);
+}
+
 static void find_routers(struct expected_service *p)
 {
     const uint64_t sides = design_kind(p->h->topology, PROC_ICM);
@@ -288,6 +305,10 @@ static void find_routers(struct expected_service *p)
     }
 
     PROC_SET_EACH (side, sides) {
+        if (routes_with_bad_disk(p, side)) {
+            p->routers = proc_set_of(side);
+            return;
+        }
         if (!has_device_majority(p, side)) {
             continue;
         }

@@ -322,6 +322,20 @@ TEST(test_check_live__controller_side_b_needs_more_than_half_of_the_pg_sides)
     expect_by_design(EXPECTED_SERVICE_NO_ROUTER);
 }
 
+TEST(test_check_live__a_lone_controller_side_with_a_bad_disk_keeps_its_partner_out)
+{
+    for (int hangs = 0; hangs <= 1; hangs++) {
+        begin();
+        (void)add_proc(PROC_ICM, SIDE_B);
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, "partition private", CUT);
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, hangs ? "hang" : "disk_full", CUT);
+        good_run_event(EVENT_MDS_STATE, GOOD_ICMA, CUT)->value = MDS_STATE_ISOLATED_ENABLED;
+        turn_away(3);
+
+        assert_int_equal(judged_by(check_live_2) == VERDICT_FAIL, hangs);
+    }
+}
+
 TEST(test_check_live__a_controller_side_without_its_disk_waits_for_its_partner_by_design)
 {
     begin();
