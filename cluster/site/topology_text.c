@@ -460,6 +460,9 @@ void topology_text_write(FILE *f, const struct topology *t)
             duration_to_ms(r->wrapup_mean), duration_to_ms(r->ring_mean),
             duration_to_ms(r->patience), r->hold_percent, r->transfer_percent,
             r->conference_percent);
+    if (r->fickle_percent != 0) {
+        fprintf(f, "  fickle_percent: %u\n", r->fickle_percent);
+    }
 
     fprintf(f, "policies:\n  fallback: %s\n  control: %s\n  login: %s\n  cut_row: %s\n",
             fallback_text(t->policies.fallback), control_text(t->policies.control),

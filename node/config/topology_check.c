@@ -292,7 +292,7 @@ static void check_traffic(struct check *c)
                  "hold, transfer and conference together are %llu percent of the calls",
                  (unsigned long long)sum);
     }
-    if (t->fickle_percent > 100) {
+    if (t->fickle_percent != NULL && *t->fickle_percent > 100) {
         COMPLAIN(c, AT(c, "traffic.fickle_percent"), "for example 10",
                  "fickle_percent must be from 0 to 100");
     }

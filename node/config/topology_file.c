@@ -200,7 +200,7 @@ static void build_traffic(const struct raw_traffic *raw, struct topology_traffic
         .hold_percent = raw->hold_percent,
         .transfer_percent = raw->transfer_percent,
         .conference_percent = raw->conference_percent,
-        .fickle_percent = raw->fickle_percent,
+        .fickle_percent = raw->fickle_percent != NULL ? *raw->fickle_percent : 0,
     };
 }
 

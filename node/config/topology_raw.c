@@ -185,7 +185,8 @@ static const cyaml_schema_field_t traffic_fields[] = {
     UINT("hold_percent", raw_traffic, hold_percent, MAYBE),
     UINT("transfer_percent", raw_traffic, transfer_percent, MAYBE),
     UINT("conference_percent", raw_traffic, conference_percent, MAYBE),
-    UINT("fickle_percent", raw_traffic, fickle_percent, MAYBE),
+    CYAML_FIELD_UINT_PTR("fickle_percent", CYAML_FLAG_POINTER | MAYBE, struct raw_traffic,
+                         fickle_percent),
     CYAML_FIELD_END};
 
 #define POLICY(key, words) \

@@ -144,7 +144,7 @@ struct raw_traffic {
     uint32_t hold_percent;
     uint32_t transfer_percent;
     uint32_t conference_percent;
-    uint32_t fickle_percent;
+    uint32_t *fickle_percent; /* NULL keeps it out of the hash of an older file */
 };
 
 struct raw_policies {

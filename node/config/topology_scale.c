@@ -237,7 +237,9 @@ enum err topology_scale_apply(struct raw_topology *raw, const struct topology_ch
         raw->raft->snapshot_keeps = 0;
     }
     if (change->fickle_percent != 0) {
-        raw->traffic.fickle_percent = change->fickle_percent;
+        free(raw->traffic.fickle_percent);
+        raw->traffic.fickle_percent = memory_new(1, sizeof *raw->traffic.fickle_percent);
+        *raw->traffic.fickle_percent = change->fickle_percent;
     }
     if (change->seed_set) {
         raw->traffic.seed = change->seed;
