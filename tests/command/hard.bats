@@ -32,11 +32,17 @@ with() {
 
 @test "after its single faults, --hard draws those that it drew in 1.2.0, at the same distances" {
     sum() {
-        draw --hard "$@" | grep '{at:' | tail -n +4 |
+        draw --hard "$@" | grep '{at:' | grep -v 'fault: replace' | tail -n +4 |
             awk '{ if (NR == 1) first = $3 + 0; $3 = sprintf("%.2f", $3 - first); print }' | cksum
     }
     [ "$(sum --seed 1)" = "1856006168 3618" ]
     [ "$(sum --seed 7 --topology duplex-icm --duration 10m --faults crash,slow)" = "850206420 17363" ]
+}
+
+@test "--hard replaces one member and has fickle people, but a plain run has neither" {
+    [ "$(draw --hard --seed 1 | grep -c -e 'fault: replace' -e '^fickle_percent: 10$')" = 2 ]
+    [[ "$(draw --hard --seed 1 --faults crash)" != *"fault: replace"* ]]
+    [[ "$(draw --seed 1)" != *fickle* ]]
 }
 
 @test "--hard opens with a single fault of each process that the site has, of the kinds that it may use" {

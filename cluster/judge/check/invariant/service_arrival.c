@@ -93,12 +93,14 @@ static void report(struct service_judge *s, const struct event *e, const struct 
     }
 }
 
+/* A leg that is not in the fleet's call log yet has no number. */
 static void judge_number(struct service_judge *s, const struct event *dialled,
                          const struct event *ring)
 {
     const struct history_leg *caller =
         history_leg(s->h, dialled->device, dialled->call, dialled->at.us);
-    if (caller != NULL && !caller->incoming && strcmp(ring->text, caller->from) != 0 &&
+    if (caller != NULL && !caller->incoming && caller->from[0] != '\0' &&
+        strcmp(ring->text, caller->from) != 0 &&
         service_is_own_call(&s->calm, dialled->call, ring->at.us)) {
         service_fail(s, SERVICE_ACTS, ring,
                      "a ringing phone should show the caller %s, but showed \"%s\"", caller->from,

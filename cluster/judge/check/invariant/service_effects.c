@@ -30,7 +30,7 @@ static void note_before(struct around *a, const struct event *e, const struct ev
     }
 
     if (e->at.us > act->at.us - TOLERANCE_TRANSIT_US) {
-        a->crossed = a->crossed || (e->kind == EVENT_KEY_PRESSED && !own);
+        a->crossed = a->crossed || (acts_is_act(e) && !own);
         a->released = a->released || service_is_release(e);
     }
 }
