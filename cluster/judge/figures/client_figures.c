@@ -21,8 +21,12 @@ static void begin_excerpt(struct client_figures_excerpt *x, const struct request
 
 static void update_excerpt(struct client_figures_excerpt *x, const struct request *r)
 {
+    if (x->at == NULL) {
+        return;
+    }
+
     const uint64_t first = x->n > 0 ? x->at[0].nth : r->nth;
-    if (x->at == NULL || r->nth < first || r->nth - first >= EXCERPT_MAX) {
+    if (r->nth < first || r->nth - first >= EXCERPT_MAX) {
         return;
     }
 

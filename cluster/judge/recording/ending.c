@@ -84,6 +84,18 @@ static int by_rank_and_time(const void *a, const void *b)
                                 : compare((int64_t)x->nth, (int64_t)y->nth);
 }
 
+/* TCD-1 has its cases in the ledger. A result without a time comes last. */
+static int64_t first_violation_us(const struct judged *j, const struct check_result *r)
+{
+    if (r->verdict != VERDICT_FAIL) {
+        return HISTORY_FOREVER;
+    }
+    if (strcmp(r->id, "TCD-1") == 0 && j->wrong.n > 0 && j->wrong.at[0].has_leg) {
+        return j->wrong.at[0].leg.end_us;
+    }
+    return r->example.at_us != 0 ? r->example.at_us : HISTORY_FOREVER;
+}
+
 /* The results that are told, in their order. The caller frees them. */
 static struct place *order_reasons(const struct judged *j, size_t *ret_n)
 {
@@ -92,9 +104,8 @@ static struct place *order_reasons(const struct judged *j, size_t *ret_n)
 
     for (size_t i = 0; i < j->results_n; i++) {
         const struct check_result *r = &j->results[i];
-        const bool timed = r->verdict == VERDICT_FAIL && r->example.at_us != 0;
         if (rank_of(j, r) != RANK_NONE && !is_told_by_another(j, r)) {
-            all[n++] = (struct place){rank_of(j, r), timed ? r->example.at_us : HISTORY_FOREVER, i};
+            all[n++] = (struct place){rank_of(j, r), first_violation_us(j, r), i};
         }
     }
 
