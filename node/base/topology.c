@@ -541,6 +541,11 @@ struct proc_id topology_proc_named(const struct topology *t, const char *name)
     return (struct proc_id){0};
 }
 
+const struct topology_proc *topology_proc_of(const struct topology *t, struct proc_id id)
+{
+    return id.v >= 1 && id.v <= t->procs_n ? &t->procs[id.v - 1] : NULL;
+}
+
 const char *topology_name(const struct topology *t, struct proc_id id)
 {
     if (id.v == 0) {

@@ -381,12 +381,7 @@ bool topology_has_own_clients(const struct topology *t);
 /* The port on which a process speaks GED-188; 0 if it does not. */
 uint16_t topology_cti_port(const struct topology *t, struct proc_id proc);
 struct proc_id topology_proc_named(const struct topology *t, const char *name);
-static inline const struct topology_proc *topology_proc_of(const struct topology *t,
-                                                           struct proc_id id)
-{
-    return id.v >= 1 && id.v <= t->procs_n ? &t->procs[id.v - 1] : NULL;
-}
-
+const struct topology_proc *topology_proc_of(const struct topology *t, struct proc_id id);
 /* The name, or "guest" for a process that is not in the topology. */
 const char *topology_name(const struct topology *t, struct proc_id id);
 struct proc_id topology_publisher(const struct topology *t);

@@ -91,6 +91,8 @@ static struct proc_id draw_node(struct schedule *s, uint64_t nodes)
     PROC_SET_EACH (node, nodes) {
         all[n++] = node;
     }
+
+    ASSERT(n > 0);
     return all[rand_below(s->config.rand, n)];
 }
 

@@ -489,9 +489,8 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_PRESERVED_OVER:
         return nothing_preserved(st);
     case SCENARIO_PHONES_HOME:
-        return phones_are_home(st, false);
     case SCENARIO_HOME:
-        return is_home(st);
+        return step->step == SCENARIO_HOME ? is_home(st) : phones_are_home(st, false);
     case SCENARIO_QUIET:
         return call_traffic_is_over(st->client, st->cluster, st->cluster_status, st->why);
     case SCENARIO_SETTLED:

@@ -363,6 +363,13 @@ static bool is_refused_by_design(const struct expected_service *p, const struct 
            expected_service_of_device(p, info) != EXPECTED_SERVICE_CLEAR;
 }
 
+/* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
+static int64_t way_home_us(const struct topology *t)
+{
+    const int64_t monitor_us = topology_srst_longest(t).monitor.us;
+    return max(t->timers.fallback_watch.us, monitor_us) + 2 * t->timers.home_bound.us;
+}
+
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
 static void count_at_home(const struct history *h, struct tally *t)
@@ -373,9 +380,7 @@ static void count_at_home(const struct history *h, struct tally *t)
     }
 
     const struct topology_timers *timers = &h->topology->timers;
-    /* Before it goes home a device waits for fallback_watch; then devices move in small batches. */
-    const int64_t monitor_us = topology_srst_longest(h->topology).monitor.us;
-    int64_t settle = max(timers->fallback_watch.us, monitor_us) + 2 * timers->home_bound.us;
+    int64_t settle = way_home_us(h->topology);
     int64_t calm = max(history_visible_calm_since(h), manual_us);
     uint64_t early = 0;
     uint64_t on_the_way = 0;

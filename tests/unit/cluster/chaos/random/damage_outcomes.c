@@ -170,11 +170,12 @@ static bool key_ignored(struct damaged *d, const struct event *press)
 static const struct history_leg *own_leg(const struct history *h, const struct event *e)
 {
     const struct history_leg *leg = history_kind(h, e->proc) == PROC_FLEET ? plain_leg(h, e) : NULL;
-    if (leg == NULL || h->topology->cti.on) {
+    const struct history_leg *other = leg != NULL ? other_leg(h, leg) : NULL;
+    if (other == NULL || h->topology->cti.on) {
         return NULL;
     }
 
-    const struct history_leg *both[] = {leg, other_leg(h, leg)};
+    const struct history_leg *both[] = {leg, other};
     const int64_t from = min(both[0]->begin_us, both[1]->begin_us) - 4 * S;
     const int64_t until = leg->end_us + 10 * S;
     const bool stay =
