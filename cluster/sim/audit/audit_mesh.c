@@ -185,9 +185,10 @@ void audit_mesh_handled(struct audit *a, struct callmanager *cm, const struct au
                           "an accepted offer stays open");
         audit_calls_check(a, cm, msg->sdl_offered.call);
     } else if (msg->kind == MSG_SDL_KEY_RESULT && msg->sdl_key_result.reason == REASON_NO_CALL) {
-        audit_rule_always(
-            c, party_find(cm, msg->sdl_key_result.call, msg->sdl_key_result.device) == NULL,
-            "a leg outlives its call");
+        const struct msg_sdl_key_result *m = &msg->sdl_key_result;
+        const struct party *p = party_find(cm, m->call, m->device);
+        audit_rule_always(c, p == NULL || (p->preserved && m->key != KEY_HANGUP),
+                          "a leg outlives its call");
     } else if (msg->kind == MSG_SDL_SNAPSHOT) {
         audit_rule_always(c, a->voice->before.rows == 0, "a snapshot has a wrong number of rows");
     } else if (msg->kind == MSG_SDL_SUBSCRIBE) {

@@ -397,9 +397,10 @@ static void take_key_result(struct callmanager *cm, struct proc_id peer,
     struct party *p = party_find(cm, m->call, m->device);
     enum reason reason = (enum reason)m->reason;
 
-    /* The owner no longer knows the call: end the leg here. A HANGUP then counts as successful. */
+    /* The owner no longer knows the call: end the leg here. A HANGUP then counts as successful. A
+     * leg that was preserved while its key was on the way talks on. */
     bool over = p != NULL && reason == REASON_NO_CALL && proc_id_eq(p->owner, peer) &&
-                proc_id_eq(p->server, cm->self);
+                proc_id_eq(p->server, cm->self) && (!p->preserved || m->key == KEY_HANGUP);
     if (over) {
         bool released = m->key == KEY_HANGUP;
         struct party_change c = {.state = LEG_ENDED,
