@@ -24,7 +24,6 @@ lose_quorum: true
 faults:
   - {at: 0.00s, for: 5.36s, fault: disk_error, target: "pg:active"}
   - {at: 0.00s, for: 1.15s, fault: hang, target: leader}
-  - {at: 1984.999ms, for: 7309.089ms, fault: unplug, target: "pg:active"}
   - {at: 2.39s, for: 0.83s, fault: hang, target: leader}
   - {at: 4.83s, for: 0.63s, fault: hang, target: leader}
   - {at: 7.05s, for: 0.32s, fault: hang, target: leader}

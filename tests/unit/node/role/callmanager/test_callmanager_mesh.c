@@ -248,6 +248,26 @@ TEST(test_callmanager_mesh__a_late_transfer_does_not_move_a_preserved_leg)
     cluster_free(c);
 }
 
+TEST(test_callmanager_mesh__a_late_refusal_ends_a_preserved_leg_only_after_a_hang_up)
+{
+    struct cluster *c = spread();
+    struct callmanager *server = &c->nodes[2].cm;
+    struct call_id call = talk(c, 1, 11);
+    mesh_node_lost(server, (struct proc_id){1}, MESH_ANY_INCARNATION);
+
+    static struct msg m;
+    m.kind = MSG_SDL_KEY_RESULT;
+    m.sdl_key_result = (struct msg_sdl_key_result){
+        .call = call, .device = {11}, .key = KEY_HOLD, .reason = REASON_NO_CALL};
+    callmanager_message(server, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    check_leg(c, 11, LEG_CONNECTED, REASON_PRESERVED, 1);
+
+    m.sdl_key_result.key = KEY_HANGUP;
+    callmanager_message(server, c->now, LINK_SDL, (struct proc_id){1}, &m);
+    check_leg(c, 11, LEG_ENDED, REASON_HUNG_UP, 0);
+    cluster_free(c);
+}
+
 /* conforms: 16 */
 TEST(test_callmanager_mesh__a_lost_session_preserves_the_call_at_both_ends)
 {
