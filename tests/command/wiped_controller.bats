@@ -50,6 +50,9 @@ lose_icma() {
     more_records
     [ "$(epoch)" -gt "$before" ]
     [ ! -e "$procs/icma/abstains" ]
+
+    # At this rate nearly all phones are in a call, and HOME-1 judges idle ones.
+    rehome traffic off --quiet
     rehome down --verdict
 }
 
