@@ -43,10 +43,16 @@ state() {
         echo probe | timeout 10 dd of=probe conv=fsync status=none && echo the disk takes writes"
 
     registry
-    "${COMMAND[@]}" status --json | jq -c '.faults, .gone, .raft.voters, (.nodes[] | [.name, .state, .services]), [.pg[].state]'
+    "${COMMAND[@]}" status --json | jq -c '.healthy, .faults, .gone, (.nodes[] | [.name, .state, .services, .raft.member]), [.pg[].state]'
 }
 
-state_is() { diff <(echo "$1") <(state); }
+is_as_before() { diff "$BATS_TEST_TMPDIR/before" <(state); }
+
+# Fails unless the cluster was healthy in this very reading. The kernel sets the state of a link up to a second after its carrier.
+note_settled_state() {
+    state | tee "$BATS_TEST_TMPDIR/before"
+    grep -qx true "$BATS_TEST_TMPDIR/before" && ! grep -qP 'BROADCAST.*LOWER_UP.* state (?!UP)' "$BATS_TEST_TMPDIR/before"
+}
 
 # Gives the registry and a host something of the user's, and notes the state.
 note_state() {
@@ -55,8 +61,7 @@ note_state() {
     in_host sub2 "ip route add 192.0.2.0/24 dev visible && nft 'add table inet mine; add chain inet mine c; add rule inet mine c accept'"
 
     eventually 20 registry_is "1060=1059 note.mine=kept"
-    eventually 60 "${COMMAND[@]}" status
-    before=$(state)
+    eventually 60 note_settled_state
 }
 
 # A fault that is only half made has a step.
@@ -97,7 +102,7 @@ heal_undoes() {
     echo "== $*"
     kill_run "$@"
     "${COMMAND[@]}" heal --quiet
-    eventually 60 state_is "$before"
+    eventually 60 is_as_before
 }
 
 # start_networkd NETNS RUN: systemd-networkd in that namespace, with the folder RUN as its /run. Sets $networkd to its pid.

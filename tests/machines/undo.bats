@@ -57,7 +57,7 @@ listed() { rehome faults --json | jq -r '[.faults[].how] | join(" ")'; }
     # A boot costs a host the rules that were set by hand. The power is off once no process is left there.
     stop_networkd
     on sub2 nft delete table inet mine
-    before=$(state)
+    eventually 60 note_settled_state
     heal_undoes power
 }
 
