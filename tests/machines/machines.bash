@@ -182,7 +182,7 @@ lose_ssh() {
     there "$1" nft 'add table inet wall; add chain inet wall c { type filter hook input priority 0; }
         add rule inet wall c tcp dport 22 reject with tcp reset'
 }
-regain_ssh() { there "$1" nft delete table inet wall; }
+regain_ssh() { there "$1" nft 'add table inet wall; delete table inet wall'; }
 
 # rehome ARGUMENTS...: runs the command in the operator's namespace, which reaches the machines' networks and disks.
 rehome() {

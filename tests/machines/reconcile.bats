@@ -54,6 +54,17 @@ lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect t
     rehome faults --json | jq_true 'all(.faults[]; has("lapsed") | not)'
 }
 
+@test "a process that went with a reboot and was not started again has not crashed" {
+    machine_off sub2
+    machine_back sub2
+    rehome wait 'nodes.sub1.raft.lease == true'
+    rehome check --json | jq_true '.checks[] | select(.id == "PROC-1") | .verdict == "pass"'
+
+    on pgb "read -r pid _ <'$MACHINES/there/var/lib/rehome/pgb/pid'; kill -KILL \$pid"
+    crash_is_seen() { rehome check --json | jq_true '.checks[] | select(.id == "PROC-1") | .verdict == "fail"'; }
+    eventually 30 crash_is_seen
+}
+
 @test "a machine that loses only ssh catches up at the next command, even status" {
     rehome partition "sub2 / rest" --no-wait
     rehome slow "sub2 / pub" --latency 1ms --no-wait

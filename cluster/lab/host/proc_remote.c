@@ -160,13 +160,12 @@ uint64_t proc_remote_rebooted(const struct cluster *c)
     struct machines_job *jobs = memory_new(n, sizeof *jobs);
     (void)machines_layout(c, &l);
 
-    /* systemd makes this folder at each boot, also in a container, which has its host's uptime. */
+    /* /proc has the time of its mount. The uptime would not do, as a container has its host's. */
     for (uint16_t v = 1; v <= n; v++) {
         const struct topology_proc *p = &c->topology.procs[v - 1];
         find_script(&l, p, find);
-        jobs[v - 1] =
-            machines_job((struct proc_id){v}, "[ /run/systemd/system -nt '%s/%s/%s' ] && ! { %s; }",
-                         l.state, p->name, SPINE_FILE, find);
+        jobs[v - 1] = machines_job((struct proc_id){v}, "[ /proc -nt '%s/%s/%s' ] && ! { %s; }",
+                                   l.state, p->name, SPINE_FILE, find);
     }
     machines_run(c, jobs, n, QUERY_MS * slowdown_of(&c->topology));
 
