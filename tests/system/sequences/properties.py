@@ -51,7 +51,7 @@ def can_route(status: Json) -> bool:
 
 def is_in_doubt(result: Result) -> bool:
     """Whether a change that failed may still take effect (docs/reference/failing.md)."""
-    return result.code < 0 or result.code in (TIMED_OUT, INTERRUPTED)
+    return result.code < 0 or result.code in (TIMED_OUT, INTERRUPTED) or "unknown whether it was done" in result.said
 
 
 class Properties:
