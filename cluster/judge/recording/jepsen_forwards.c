@@ -33,6 +33,11 @@ static struct jepsen_operation operation_of(const struct history *h, const struc
     return o;
 }
 
+static int64_t order_us(const struct jepsen_operation *o)
+{
+    return o->reads ? o->answer.us : o->call.us;
+}
+
 /* By key and value; and then the write that began first, or the read that ended first. */
 static int by_content(const void *a, const void *b)
 {
@@ -43,7 +48,7 @@ static int by_content(const void *a, const void *b)
         order = strcmp(x->value, y->value);
     }
     if (order == 0) {
-        order = compare(x->reads ? x->answer.us : x->call.us, y->reads ? y->answer.us : y->call.us);
+        order = compare(order_us(x), order_us(y));
     }
     return order != 0 ? order : compare(x->reads, y->reads);
 }

@@ -429,9 +429,10 @@ static void add_random_request(struct rand_state *r, int64_t at)
     }
 }
 
-TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
+/* Returns how many of 20,000 histories were linearizable. */
+static uint32_t compare_with_every_order(struct rand_state r,
+                                         void (*add_request)(struct rand_state *, int64_t))
 {
-    struct rand_state r = {20270102};
     struct linear *search = linear_new();
     uint32_t yes = 0;
 
@@ -439,7 +440,7 @@ TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
         begin();
         add(LINEAR_WRITE, NOONE, 0, -100, -100)->counter = 1;
         for (int64_t at = 0; at < 100; at += 10) {
-            add_random_request(&r, at);
+            add_request(&r, at);
         }
 
         const bool expected = any_order_of_register((1u << ops_n) - 1, 1);
@@ -449,6 +450,13 @@ TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
     }
 
     linear_free(&search);
+    return yes;
+}
+
+TEST(test_linear__counting_unanswered_deletions_agrees_with_trying_every_order)
+{
+    const uint32_t yes =
+        compare_with_every_order((struct rand_state){20270102}, add_random_request);
     assert_in_range(yes, 2000, 18000);
 }
 
@@ -471,23 +479,7 @@ static void add_distinct_request(struct rand_state *r, int64_t at)
 
 TEST(test_linear__hiding_unread_writes_agrees_with_trying_every_order)
 {
-    struct rand_state r = {20270104};
-    struct linear *search = linear_new();
-    uint32_t yes = 0;
-
-    for (int round = 0; round < 20000; round++) {
-        begin();
-        add(LINEAR_WRITE, NOONE, 0, -100, -100)->counter = 1;
-        for (int64_t at = 0; at < 100; at += 10) {
-            add_distinct_request(&r, at);
-        }
-
-        const bool expected = any_order_of_register((1u << ops_n) - 1, 1);
-        const enum linear_verdict found = linear_check(search, ops, ops_n, false, &where);
-        assert_int_equal(found, expected ? LINEAR_YES : LINEAR_NO);
-        yes += expected;
-    }
-
-    linear_free(&search);
+    const uint32_t yes =
+        compare_with_every_order((struct rand_state){20270104}, add_distinct_request);
     assert_in_range(yes, 1000, 19000);
 }
