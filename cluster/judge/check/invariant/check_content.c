@@ -35,7 +35,7 @@ struct content {
     const struct history *h;
     struct calm calm;
     int64_t slack_us; /* between a time at the phone and the same time in a record */
-    uint64_t right, callers, numbers, agents, times, wrapups, dispositions, shared;
+    uint64_t right, callers, numbers, agents, times, wrapups, dispositions, unrouted, shared;
     struct check_example example;
     char first[CHECK_TITLE_LEN]; /* what was expected and found in the example */
 };
@@ -315,6 +315,10 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
     } else if (disposition != 0 && disposition != row->disposition) {
         note_wrong_number(c, &c->dispositions, leg, "CallDisposition", disposition,
                           row->disposition);
+    } else if (disposition == HANDLED && row->call_type != TYPE_ROUTED) {
+        note_wrong_number(c, &c->unrouted, leg, "PeripheralCallType", TYPE_ROUTED, row->call_type);
+    } else if (disposition == HANDLED && row->router_key == 0) {
+        note_wrong(c, &c->unrouted, leg, "RouterCallKey", "1 or more", "0");
     } else {
         c->right++;
     }
@@ -389,8 +393,8 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
     calm_free(&c.calm);
     judge_keys(&c);
 
-    const uint64_t wrong =
-        c.callers + c.numbers + c.agents + c.times + c.wrapups + c.dispositions + c.shared;
+    const uint64_t wrong = c.callers + c.numbers + c.agents + c.times + c.wrapups + c.dispositions +
+                           c.unrouted + c.shared;
     const enum verdict verdict = check_verdict(ret, c.right, wrong);
     ret->example = c.example;
     if (wrong == 0) {
@@ -403,9 +407,10 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
         ret,
         "%s; %llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
         "records have a wrong agent; %llu records have wrong times; %llu records have lost "
-        "the wrap-up data; %llu records have a wrong disposition; %llu RouterCallKeys went to a "
-        "second caller",
+        "the wrap-up data; %llu records have a wrong disposition; %llu records hide that their "
+        "call was routed; %llu RouterCallKeys went to a second caller",
         c.first, (unsigned long long)c.callers, (unsigned long long)c.numbers,
         (unsigned long long)c.agents, (unsigned long long)c.times, (unsigned long long)c.wrapups,
-        (unsigned long long)c.dispositions, (unsigned long long)c.shared);
+        (unsigned long long)c.dispositions, (unsigned long long)c.unrouted,
+        (unsigned long long)c.shared);
 }

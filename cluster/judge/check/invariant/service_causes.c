@@ -12,6 +12,11 @@ static bool explains(const struct event *act, const struct event *e, enum acts_c
     const struct acts_row *row = acts_of_key(event_key(act));
     const bool own = device_id_eq(act->device, e->device);
     const uint32_t effects = own ? row->must.own | row->may.own : row->must.other | row->may.other;
+
+    /* What a retrieve may end is the consultation. */
+    if (event_key(act) == KEY_RETRIEVE && change == ACTS_ENDS && call_id_eq(act->call, e->call)) {
+        return false;
+    }
     return (effects & ACTS_BIT(change)) != 0;
 }
 

@@ -185,6 +185,19 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
                  act->text);
 }
 
+/* service_arrival.c judges whether the consultation reaches the number that its leg shows. */
+static void judge_consultation(struct service_judge *s, const struct event *act,
+                               const struct history_leg *consult)
+{
+    const bool dials = (acts_of_key(event_key(act))->must.own & ACTS_BIT(ACTS_DIALS)) != 0;
+    if (dials && !consult->incoming && consult->to[0] != '\0' &&
+        strcmp(consult->to, act->text) != 0 &&
+        service_is_own_call(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US)) {
+        service_fail(s, SERVICE_ACTS, act, "a consultation should go to %s, but went to %s",
+                     act->text, consult->to);
+    }
+}
+
 void service_effects_judge(struct service_judge *s, const struct event *act)
 {
     const int64_t at = act->at.us;
@@ -214,8 +227,10 @@ void service_effects_judge(struct service_judge *s, const struct event *act)
     }
 
     /* A consultation is another call. */
-    if (consultation_leg(s->h, leg, at, due) != NULL) {
+    const struct history_leg *consult = consultation_leg(s->h, leg, at, due);
+    if (consult != NULL) {
         a.seen.own |= ACTS_BIT(ACTS_DIALS);
+        judge_consultation(s, act, consult);
     }
     judge_effects(s, act, &a, overtaken);
 }

@@ -398,6 +398,65 @@ TEST(test_check_outcomes__an_end_without_an_act_is_judged_only_among_our_own_peo
     }
 }
 
+TEST(test_check_outcomes__a_retrieve_ends_only_the_consultation)
+{
+    for (uint64_t held = CALL; held <= CALL + 1; held++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        call_rings();
+        at_phone(EVENT_KEY_PRESSED, 11, held, 23 * S - 1)->value = KEY_RETRIEVE;
+        at_phone(EVENT_CALL_END, 12, CALL, 23 * S)->reason = REASON_HUNG_UP;
+
+        assert_int_equal(judged_by(check_service_call_4),
+                         held == CALL ? VERDICT_FAIL : VERDICT_PASS);
+    }
+}
+
+/* Agent 5001 takes a call from the gateway, and talks from 16 s to 30 s. */
+static const struct history_leg *agent_answers(void)
+{
+    const struct history_leg *first = good_run_talk(5001, CALL, 15 * S, 30 * S);
+    acts(GOOD_GATEWAY, KEY_DIAL, 0, 15 * S - 101 * GOOD_MS);
+    snprintf(good_run_find(EVENT_PERSON_ACTED, GOOD_FLEET, 0)->text, EVENT_TEXT_LEN, "80001");
+    dials(GOOD_GATEWAY, "80001", CALL, 15 * S - 100 * GOOD_MS);
+
+    struct event *ring = at_phone(EVENT_CALL_BEGIN, 1, CALL, 15 * S);
+    ring->value = CALL_RANG;
+    snprintf(ring->text, sizeof ring->text, "%s", first->from);
+
+    at_phone(EVENT_KEY_PRESSED, 1, CALL, 16 * S - 2)->value = KEY_ANSWER;
+    at_phone(EVENT_CALL_STATE, GOOD_GATEWAY, CALL, 16 * S)->value = LEG_CONNECTED;
+    at_phone(EVENT_MEDIA_BEGIN, GOOD_GATEWAY, CALL, 16 * S - 1)->value = 1;
+    at_phone(EVENT_MEDIA_BEGIN, 1, CALL, 16 * S - 1)->value = GOOD_GATEWAY;
+    at_phone(EVENT_CALL_STATE, 1, CALL, 16 * S)->value = LEG_CONNECTED;
+    return first;
+}
+
+TEST(test_check_outcomes__a_consultation_goes_to_the_number_that_was_asked_for)
+{
+    for (int right = 0; right <= 1; right++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        const struct history_leg *first = agent_answers();
+
+        struct event *key = at_phone(EVENT_KEY_PRESSED, 1, CALL, 20 * S);
+        key->value = KEY_TRANSFER;
+        snprintf(key->text, sizeof key->text, "%s", right ? "1002" : "1003");
+        good_legs[good.legs_n++] = (struct history_leg){.device = first->device,
+                                                        .call = {CALL + 1},
+                                                        .to = "1002",
+                                                        .begin_us = 20 * S + 1,
+                                                        .end_us = 25 * S};
+
+        struct check_result result = {0};
+        good_run_finish();
+        check_service_call_4(&good, &result);
+        history_free(&good);
+        assert_int_equal(strstr(result.observed, "should go to 1003, but went to 1002") == NULL,
+                         right);
+    }
+}
+
 TEST(test_check_outcomes__a_call_from_before_the_calm_is_judged_if_the_fault_was_elsewhere)
 {
     for (int elsewhere = 0; elsewhere <= 1; elsewhere++) {
@@ -432,8 +491,9 @@ TEST(test_check_outcomes__a_call_lacks_its_leg_only_if_its_caller_has_just_hung_
     enum { JUST, LONG_AGO, ANOTHER_DEVICE, ANOTHER_CALL, CASES };
     for (int c = 0; c < CASES; c++) {
         begin();
-        acts(c == ANOTHER_DEVICE ? 12 : 11, KEY_HANGUP, c == ANOTHER_CALL ? CALL + 1 : 0,
-             c == LONG_AGO ? 15 * S : 20 * S - 1);
+        const uint32_t device = c == ANOTHER_DEVICE ? 12 : 11;
+        const uint64_t call = c == ANOTHER_CALL ? CALL + 1 : 0;
+        acts(device, KEY_HANGUP, call, c == LONG_AGO ? 15 * S : 20 * S - 1);
 
         struct event *taken = good_run_event(EVENT_KEY_TAKEN, GOOD_SUB1, 20 * S);
         taken->device.v = 11;
@@ -488,6 +548,26 @@ static struct history_leg *recorded_talk(void)
     row->has_ani = true;
     memcpy(row->ani, leg->from, sizeof row->ani);
     return leg;
+}
+
+TEST(test_check_outcomes__the_row_of_a_routed_call_has_its_type_and_the_key_of_the_router)
+{
+    enum { RIGHT, NO_KEY, OTHER_TYPE, OLD_FLEET, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        if (c != OLD_FLEET) {
+            good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        }
+        (void)recorded_talk();
+        dials(GOOD_GATEWAY, "80001", CALL, 15 * S - 100 * GOOD_MS);
+
+        if (c == OTHER_TYPE) {
+            good_rows[0].call_type = 6;
+        } else if (c != RIGHT) {
+            good_rows[0].router_key = 0;
+        }
+        assert_int_equal(content_of_row() == VERDICT_FAIL, c == NO_KEY || c == OTHER_TYPE);
+    }
 }
 
 TEST(test_check_outcomes__a_row_lacks_a_caller_only_if_a_sip_trunk_gave_no_number)
