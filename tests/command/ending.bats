@@ -113,7 +113,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     sqlite3 "my run/run.db" "UPDATE event SET kind = 'register_sent' WHERE kind = 'registered' AND epoch > 1 AND device = 'SEP000000000059'"
     run -1 "$REHOME" check "my run"
     output=$(grep -A 1 '^HOME-1' <<<"$output")
-    [[ "$output" == *": 1 of 64 devices of sub1 did not move in time"*"The first case was phone 1059, "* && "$output" != *" 0 "* ]]
+    [[ "$output" == *"should be at a backup"*"; 1 of 64 devices of sub1 did not move in time"*"The first case was phone 1059, "* && "$output" != *" 0 "* ]]
     follow evidence >events
     [[ "$(wc -l <events)" -le 15 && "$(grep -c SEP000000000059 events)" = "$(wc -l <events)" ]]
 }

@@ -1,6 +1,5 @@
 #include "cluster/judge/check/history/verdict.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -78,8 +77,9 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
 __attribute__((format(printf, 2, 0))) static void report_wrong(struct check_result *result,
                                                                const char *format, va_list args)
 {
-    char all[CHECK_OBSERVED_LEN], wrong[CHECK_OBSERVED_LEN] = "";
+    char all[CHECK_OBSERVED_LEN], wrong[CHECK_OBSERVED_LEN];
     vsnprintf(all, sizeof all, format, args);
+    snprintf(wrong, sizeof wrong, "%s", result->example.finding);
 
     for (const char *clause = all; *clause != '\0';) {
         const char *end = strstr(clause, "; ");
@@ -143,6 +143,23 @@ bool check_note(struct check_example *example, struct check_example found)
 
     *example = found;
     return true;
+}
+
+void check_vexpect(struct check_example *example, struct check_example found, const char *format,
+                   va_list args)
+{
+    if (check_note(example, found)) {
+        vsnprintf(example->finding, sizeof example->finding, format, args);
+    }
+}
+
+void check_expect(struct check_example *example, struct check_example found, const char *format,
+                  ...)
+{
+    va_list args;
+    va_start(args, format);
+    check_vexpect(example, found, format, args);
+    va_end(args);
 }
 
 bool check_note_if(struct check_example *example, bool violates, const struct event *e)

@@ -9,10 +9,13 @@
 #include "cluster/judge/check/history/cases.h"
 #include "cluster/judge/check/history/history.h"
 
+#include <stdarg.h>
+
 #define CHECK_ID_LEN       24
 #define CHECK_TITLE_LEN    200
 #define CHECK_OBSERVED_LEN 512
 #define CHECK_DEVICE_LEN   80
+#define CHECK_FINDING_LEN  160
 
 #define PROMISE_ALL 100000 /* a share of 100 %, in thousandths of a percent */
 
@@ -27,6 +30,7 @@ struct check_example {
     struct call_id call;
     int64_t evidence_us; /* where to look, if the violation has no single moment */
     int64_t request;     /* the number of a read of the workload that was wrong; 0: none */
+    char finding[CHECK_FINDING_LEN]; /* what was expected, and what was found */
 };
 
 struct check_result {
@@ -55,7 +59,8 @@ __attribute__((format(printf, 3, 4))) void check_report(struct check_result *res
                                                         enum verdict verdict, const char *format,
                                                         ...);
 /* Report a failure, and name only what is wrong: of the clauses of the sentence, which "; "
- * separates, those that are empty or begin with the count 0 are left out. */
+ * separates, those that are empty or begin with the count 0 are left out. The finding of the
+ * result's example comes first. */
 __attribute__((format(printf, 2, 3))) void check_fail(struct check_result *result,
                                                       const char *format, ...);
 /* The same, in place of the sentence that was just reported, if that was a failure. */
@@ -68,6 +73,13 @@ struct check_example check_example_of(const struct event *e);
 /* Keep the earlier of two examples, whatever the order in which a judge finds them. Returns whether
  * that is the new one. */
 bool check_note(struct check_example *example, struct check_example found);
+/* The same with a finding: "X should ..., but ...". */
+__attribute__((format(printf, 3, 4))) void check_expect(struct check_example *example,
+                                                        struct check_example found,
+                                                        const char *format, ...);
+__attribute__((format(printf, 3, 0))) void check_vexpect(struct check_example *example,
+                                                         struct check_example found,
+                                                         const char *format, va_list args);
 /* Returns `violates`. The earliest event that does becomes the example. */
 bool check_note_if(struct check_example *example, bool violates, const struct event *e);
 /* fail if `bad`, pass if `good`, else inconclusive. */

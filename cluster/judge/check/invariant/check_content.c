@@ -37,7 +37,6 @@ struct content {
     int64_t slack_us; /* between a time at the phone and the same time in a record */
     uint64_t right, callers, numbers, agents, times, wrapups, dispositions, unrouted, shared;
     struct check_example example;
-    char first[CHECK_TITLE_LEN]; /* what was expected and found in the example */
 };
 
 /* The leg that began the call, if the call had at most two legs and never changed; else NULL. */
@@ -261,10 +260,7 @@ static void note_wrong(struct content *c, uint64_t *count, const struct history_
         .at_us = leg->begin_us, .device = leg->device, .call = leg->call};
 
     (*count)++;
-    if (check_note(&c->example, example)) {
-        snprintf(c->first, sizeof c->first, "%s should be \"%s\", but is \"%s\"", column, due,
-                 found);
-    }
+    check_expect(&c->example, example, "%s should be \"%s\", but is \"%s\"", column, due, found);
 }
 
 static void note_wrong_number(struct content *c, uint64_t *count, const struct history_leg *leg,
@@ -362,12 +358,10 @@ static void judge_keys(struct content *c)
         }
 
         c->shared++;
-        if (check_note(&c->example,
-                       (struct check_example){.at_us = newer->at_us, .call = newer->call})) {
-            snprintf(c->first, sizeof c->first,
+        check_expect(&c->example,
+                     (struct check_example){.at_us = newer->at_us, .call = newer->call},
                      "RouterCallKey %u should have one caller, but has %s and %s", a->router_key,
                      a->ani, b->ani);
-        }
     }
     free(rows);
 }
@@ -405,12 +399,12 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
 
     check_fail(
         ret,
-        "%s; %llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
+        "%llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
         "records have a wrong agent; %llu records have wrong times; %llu records have lost "
         "the wrap-up data; %llu records have a wrong disposition; %llu records hide that their "
         "call was routed; %llu RouterCallKeys went to a second caller",
-        c.first, (unsigned long long)c.callers, (unsigned long long)c.numbers,
-        (unsigned long long)c.agents, (unsigned long long)c.times, (unsigned long long)c.wrapups,
+        (unsigned long long)c.callers, (unsigned long long)c.numbers, (unsigned long long)c.agents,
+        (unsigned long long)c.times, (unsigned long long)c.wrapups,
         (unsigned long long)c.dispositions, (unsigned long long)c.unrouted,
         (unsigned long long)c.shared);
 }

@@ -100,13 +100,21 @@ void check_cti_1(const struct history *h, struct check_result *ret)
         /* The text is the PG's own count of applied events; older recordings lack it. */
         const bool differs =
             e->text[0] != '\0' && strtoll(e->text, NULL, 10) != event_cti_applied_up_to(e);
-        miscounted += check_note_if(&ret->example, differs, e);
+        if (differs) {
+            miscounted++;
+            check_expect(&ret->example, check_example_of(e),
+                         "the applied events should number %lld, but were %s",
+                         (long long)event_cti_applied_up_to(e), e->text);
+        }
+
         if (event_cti_applied_up_to(e) > last) {
             applied +=
                 history_covers(h, e->at.us) ? (uint64_t)(event_cti_applied_up_to(e) - last) : 0;
             last = event_cti_applied_up_to(e);
         } else {
-            (void)check_note(&ret->example, check_example_of(e));
+            check_expect(&ret->example, check_example_of(e),
+                         "the next event should be after number %lld, but was number %lld",
+                         (long long)last, (long long)event_cti_applied_up_to(e));
             backward++;
         }
     }

@@ -35,6 +35,12 @@ struct stay {
     struct check_example example; /* a device that should have stayed */
 };
 
+static const char *server_name(const struct history *h, struct device_id id, int64_t at)
+{
+    const struct proc_id server = history_server(h, id, at);
+    return proc_id_some(server) ? topology_name(h->topology, server) : "no node";
+}
+
 /* Whether the outage ended by `at`, and the device is at that node again or never left it. A later
  * outage of the same node is judged separately. */
 static bool stayed(const struct history *h, struct device_id id, const struct history_outage *o,
@@ -237,8 +243,9 @@ static void count_failovers(const struct history *h, const struct history_outage
         } else if (stayed(h, id, o, from + bound)) {
             t->moved++;
         } else {
-            (void)check_note(&t->missing,
-                             (struct check_example){.at_us = from + bound, .device = id});
+            check_expect(&t->missing, (struct check_example){.at_us = from + bound, .device = id},
+                         "a device should be at a backup after %lld ms, but was at %s",
+                         (long long)(bound / MS), server_name(h, id, from + bound));
         }
     }
 
@@ -433,7 +440,9 @@ static void count_at_home(const struct history *h, struct tally *t)
         if (there) {
             t->moved++;
         } else {
-            (void)check_note(&t->missing, (struct check_example){.at_us = h->end_us, .device = id});
+            check_expect(&t->missing, (struct check_example){.at_us = h->end_us, .device = id},
+                         "a device should end at %s, but was at %s",
+                         topology_name(h->topology, target), server_name(h, id, h->end_us));
         }
     }
 
@@ -627,8 +636,11 @@ static void judge_moves(const struct history *h, uint32_t d, const struct device
             ret->early += early;
             ret->causeless += causeless;
             if (early || causeless) {
-                (void)check_note(&ret->example, (struct check_example){
-                                                    .at_us = move->at, .proc = at, .device = {d}});
+                check_expect(&ret->example,
+                             (struct check_example){.at_us = move->at, .proc = at, .device = {d}},
+                             "a device should stay at %s, but moved to %s",
+                             topology_name(h->topology, at),
+                             topology_name(h->topology, move->node));
             }
         }
 

@@ -25,6 +25,23 @@ struct look {
     struct check_result *result;
 };
 
+static void note_unserved(struct look *l, enum user user, struct device_id device)
+{
+    const struct check_example example = {.at_us = l->at, .device = device};
+    const struct proc_id node = history_server(l->h, device, l->at);
+    l->unserved[user]++;
+
+    if (user != USER_DEVICE) {
+        (void)check_note(&l->result->example, example);
+    } else if (proc_id_some(node)) {
+        check_expect(&l->result->example, example,
+                     "a device should be at a node that takes its calls, but was at %s",
+                     topology_name(l->h->topology, node));
+    } else {
+        check_expect(&l->result->example, example, "a device should be registered, but was not");
+    }
+}
+
 static void count(struct look *l, enum user user, struct device_id device, bool served,
                   enum expected_service_obstacle obstacle)
 {
@@ -33,10 +50,7 @@ static void count(struct look *l, enum user user, struct device_id device, bool 
     } else if (obstacle != EXPECTED_SERVICE_CLEAR) {
         cases_excuse(&l->result->cases, 1, expected_service_text(obstacle));
     } else {
-        l->unserved[user]++;
-        if (l->result->example.at_us == 0) {
-            l->result->example = (struct check_example){.at_us = l->at, .device = device};
-        }
+        note_unserved(l, user, device);
     }
 }
 

@@ -19,6 +19,7 @@
 struct chance {
     uint32_t skill;
     int64_t early, late;
+    bool of_caller;
 };
 
 struct queues {
@@ -54,7 +55,7 @@ static void judge_spell(struct queues *q, const struct calm_period *p,
     if (s->ready) {
         q->ready += s->from >= p->from && history_covers(q->h, s->from);
         if (until - from >= TOLERANCE_CALL_NEWS_US) {
-            add_chance(q, (struct chance){s->agent->skill, from, until});
+            add_chance(q, (struct chance){s->agent->skill, from, until, false});
         }
         return;
     }
@@ -63,8 +64,9 @@ static void judge_spell(struct queues *q, const struct calm_period *p,
     const int64_t due = max(from, s->due) + bound;
     if (due < until && history_covers(q->h, due)) {
         q->stuck++;
-        (void)check_note(&q->example,
-                         (struct check_example){.at_us = due, .device = s->agent->phone});
+        check_expect(&q->example, (struct check_example){.at_us = due, .device = s->agent->phone},
+                     "an idle agent should be ready within %lld ms, but was not after %lld ms",
+                     (long long)(bound / 1000), (long long)((until - due + bound) / 1000));
     }
 }
 
@@ -99,13 +101,17 @@ static void sort_chances(struct queues *q)
     }
 
     for (size_t i = 1; i < q->chances_n; i++) {
-        if (q->chances[i].skill == q->chances[i - 1].skill) {
-            q->chances[i].late = max(q->chances[i].late, q->chances[i - 1].late);
+        const struct chance *before = &q->chances[i - 1];
+        if (q->chances[i].skill == before->skill && q->chances[i].late < before->late) {
+            q->chances[i].late = before->late;
+            q->chances[i].of_caller = before->of_caller;
         }
     }
 }
 
-static bool had_chance(const struct queues *q, uint32_t skill, int64_t from, int64_t until)
+/* NULL if a caller who waited in from..until had none. */
+static const struct chance *find_chance(const struct queues *q, uint32_t skill, int64_t from,
+                                        int64_t until)
 {
     const struct chance key = {.skill = skill, .early = until - TOLERANCE_CALL_NEWS_US};
     size_t low = 0;
@@ -119,9 +125,12 @@ static bool had_chance(const struct queues *q, uint32_t skill, int64_t from, int
         }
     }
 
-    return until - from >= TOLERANCE_CALL_NEWS_US && low > 0 &&
-           q->chances[low - 1].skill == skill &&
-           q->chances[low - 1].late >= from + TOLERANCE_CALL_NEWS_US;
+    if (until - from < TOLERANCE_CALL_NEWS_US || low == 0) {
+        return NULL;
+    }
+
+    const struct chance *last = &q->chances[low - 1];
+    return last->skill == skill && last->late >= from + TOLERANCE_CALL_NEWS_US ? last : NULL;
 }
 
 /* The number whose queue the caller of `e` joins; NULL if it is no such caller. */
@@ -147,7 +156,7 @@ static void note_served(struct queues *q, const struct event *e)
     }
 
     q->served += history_covers_call(q->h, e->call, e->at.us);
-    add_chance(q, (struct chance){number->skill, d.waited_until, e->at.us});
+    add_chance(q, (struct chance){number->skill, d.waited_until, e->at.us, true});
 }
 
 /* A phone may refuse a routed call without ringing, and its caller then joins the end of the queue.
@@ -187,13 +196,17 @@ static void judge_caller(struct queues *q, const struct event *e)
          p < end && p->from < waited_until; p++) {
         const int64_t from = max(e->at.us, p->from);
         const int64_t until = min(waited_until, p->until);
-        if (calm_has_pair(&q->calm, p, number->pair) &&
+        const struct chance *chance = find_chance(q, number->skill, from, until);
+        if (chance != NULL && calm_has_pair(&q->calm, p, number->pair) &&
             proc_set_has(p->nodes, call_id_owner(e->call)) &&
-            calm_serves(&q->calm, p, point, from, until) &&
-            had_chance(q, number->skill, from, until)) {
+            calm_serves(&q->calm, p, point, from, until)) {
             q->passed_over++;
-            (void)check_note(&q->example, (struct check_example){
-                                              .at_us = from, .device = e->device, .call = e->call});
+            check_expect(
+                &q->example,
+                (struct check_example){.at_us = from, .device = e->device, .call = e->call},
+                "a caller of %s should reach %s, but waited for %lld ms", e->text,
+                chance->of_caller ? "an agent before a later caller" : "the agent who was ready",
+                (long long)((until - from) / 1000));
             return;
         }
     }
@@ -220,8 +233,7 @@ void check_queue_agt_3(const struct history *h, struct check_result *ret)
     if (verdict == VERDICT_FAIL) {
         check_fail(ret,
                    "%llu callers were kept waiting beside a free agent, or were overtaken; %llu "
-                   "times an idle agent "
-                   "did not become ready; the cluster was calm",
+                   "times an idle agent did not become ready; the cluster was calm",
                    (unsigned long long)q.passed_over, (unsigned long long)q.stuck);
         return;
     }

@@ -101,6 +101,18 @@ static int64_t applied_by(const struct event *e)
     return applies ? event_applied_index(e) : 0;
 }
 
+/* Returns whether the number has fallen. */
+static bool note_fall(struct check_result *ret, const struct event *e, const char *what,
+                      int64_t before, int64_t now)
+{
+    if (now < before) {
+        check_expect(&ret->example, check_example_of(e),
+                     "the %s should be at least %lld, but was %lld", what, (long long)before,
+                     (long long)now);
+    }
+    return now < before;
+}
+
 void check_raft_2(const struct history *h, struct check_result *ret)
 {
     int64_t term[PROCS_MAX + 1] = {0};
@@ -141,7 +153,8 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             const bool covered = history_covers(h, e->at.us);
             cases_excuse(&ret->cases, excused && covered, "the node began with an empty log");
             ret->cases.judged += !excused && covered;
-            term_back += check_note_if(&ret->example, back && !excused, e);
+            term_back +=
+                !excused && note_fall(ret, e, "term", term[e->proc.v], event_raft_state_term(e));
             corrupted[e->proc.v] = false;
             empty[e->proc.v] = false;
             term[e->proc.v] = event_raft_state_term(e);
@@ -149,7 +162,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
             indices++;
             ret->cases.judged += history_covers(h, e->at.us);
             index_back +=
-                check_note_if(&ret->example, event_applied_index(e) < applied[e->proc.v], e);
+                note_fall(ret, e, "applied index", applied[e->proc.v], event_applied_index(e));
             applied[e->proc.v] = event_applied_index(e);
         }
     }

@@ -153,7 +153,14 @@ static uint64_t contradictions(const struct history *h, const struct owned *all,
         const bool differs =
             known && a->index == b->index && (a->epoch != b->epoch || a->node != b->node);
         const bool falls = known && a->index < b->index && b->epoch < a->epoch;
-        bad += check_note_if(example, differs || falls, &h->events[b->order]);
+        if (differs || falls) {
+            bad++;
+            check_expect(
+                example, check_example_of(&h->events[b->order]),
+                "entry %lld should agree with entry %lld (epoch %u), but has the epoch %u%s",
+                (long long)b->index, (long long)a->index, a->epoch, b->epoch,
+                a->node != b->node ? " and another owner" : "");
+        }
         a = b;
     }
     return bad;
@@ -220,7 +227,13 @@ static struct acks judge_acks(const struct history *h, struct cases *cases)
 
         acks.all += at_device;
         cases->judged += at_device && covered;
-        acks.lost += check_note_if(&acks.example, covered && !committed(h, i, node), e);
+        if (covered && !committed(h, i, node)) {
+            acks.lost++;
+            check_expect(&acks.example, check_example_of(e),
+                         "the registry should have the device at %s under epoch %u, but no node "
+                         "had applied that",
+                         topology_name(h->topology, node), e->epoch);
+        }
     }
     return acks;
 }
@@ -265,7 +278,7 @@ struct fence {
     int64_t lost_at[PROCS_MAX + 1]; /* by node: since when it has no lease */
     uint32_t *known;                /* the newest epoch that each node applied, by device */
     uint64_t acks, presses, old_epoch, unleased;
-    const struct event *first; /* the first violation */
+    struct check_example example;
 };
 
 static void note_node(const struct history *h, struct fence *f, const struct event *e)
@@ -316,9 +329,11 @@ static void judge_work(const struct history *h, struct fence *f, size_t i, uint3
     f->presses += !ack && history_covers(h, e->at.us);
     f->old_epoch += old;
     f->unleased += unleased;
-    if ((old || unleased) && f->first == NULL) {
-        f->first = e;
+    if (old) {
+        check_expect(&f->example, check_example_of(e),
+                     "a node should act under epoch %u, but did under %u", known, e->epoch);
     }
+    (void)check_note_if(&f->example, unleased, e);
 }
 
 static void read_event(const struct history *h, struct fence *f, size_t i)
@@ -406,8 +421,8 @@ void check_reg_2(const struct history *h, struct check_result *ret)
     }
     free(f.known);
 
-    if (f.first != NULL) {
-        ret->example = check_example_of(f.first);
+    if (f.old_epoch + f.unleased > 0) {
+        ret->example = f.example;
         ret->cases.judged = f.acks + f.presses;
         check_fail(ret,
                    "%llu times a node acted under an old epoch; %llu times a node took new work "

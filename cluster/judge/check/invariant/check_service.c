@@ -79,11 +79,10 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
     if (bad > 0) {
         check_fail(
             ret,
-            "%s; %llu calls did not reach the dialled number; %llu legs lacked audio; %llu acts "
+            "%llu calls did not reach the dialled number; %llu legs lacked audio; %llu acts "
             "lacked an effect; %llu changes had no cause; the cluster was calm",
-            s.first, (unsigned long long)s.bad[SERVICE_CALLS],
-            (unsigned long long)s.bad[SERVICE_AUDIO], (unsigned long long)s.bad[SERVICE_ACTS],
-            (unsigned long long)s.bad[SERVICE_CHANGES]);
+            (unsigned long long)s.bad[SERVICE_CALLS], (unsigned long long)s.bad[SERVICE_AUDIO],
+            (unsigned long long)s.bad[SERVICE_ACTS], (unsigned long long)s.bad[SERVICE_CHANGES]);
         return;
     }
     check_report(

@@ -6,19 +6,15 @@
 #include "node/base/proc_set.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
 void service_fail(struct service_judge *s, enum service_case which, const struct event *e,
                   const char *format, ...)
 {
     s->bad[which]++;
-    if (!check_note(&s->example, check_example_of(e))) {
-        return;
-    }
 
     va_list args;
     va_start(args, format);
-    vsnprintf(s->first, sizeof s->first, format, args);
+    check_vexpect(&s->example, check_example_of(e), format, args);
     va_end(args);
 }
 

@@ -6,8 +6,6 @@
 #include "cluster/judge/check/history/forwards.h"
 #include "cluster/judge/check/history/verdict.h"
 
-#define SERVICE_FIRST_LEN 200
-
 enum service_case { SERVICE_CALLS, SERVICE_AUDIO, SERVICE_ACTS, SERVICE_CHANGES, SERVICE_CASES };
 
 struct service_judge {
@@ -18,7 +16,6 @@ struct service_judge {
     bool media_dropped; /* by a fleet that was overloaded */
     uint64_t good[SERVICE_CASES], bad[SERVICE_CASES];
     struct check_example example;
-    char first[SERVICE_FIRST_LEN]; /* what was expected and found in the example */
 };
 
 /* Count a violation at `e`. The sentence is kept for the earliest. */

@@ -141,6 +141,13 @@ static bool names_a_case(const char *id, const struct check_result *r)
            strstr(r->observed, " in all)") != NULL;
 }
 
+/* These checks have a finding for each kind of violation. */
+static bool says_what_was_due(const char *id, const struct check_result *r)
+{
+    return strstr("HOME-1 HOME-2 AGT-3 RAFT-2 CALL-4 TCD-4", id) == NULL ||
+           (strstr(r->observed, " should ") != NULL && strstr(r->observed, ", but ") != NULL);
+}
+
 static void try_damage(struct measurement *m, const struct history *sound, size_t nth,
                        const struct check_result *before, bool in_fault)
 {
@@ -165,6 +172,9 @@ static void try_damage(struct measurement *m, const struct history *sound, size_
 
     if (after.verdict == VERDICT_FAIL && !names_a_case(kind->check, &after)) {
         fail_msg("%s fails without an example: %s", kind->check, after.observed);
+    }
+    if (after.verdict == VERDICT_FAIL && !says_what_was_due(kind->check, &after)) {
+        fail_msg("%s fails without a finding: %s", kind->check, after.observed);
     }
 
     tally->tried++;

@@ -549,6 +549,17 @@ TEST(test_check__a_failure_names_only_the_counts_that_are_not_zero)
     assert_string_equal(r.observed, "1 call was lost; 10 rows differ");
 }
 
+TEST(test_check__a_failure_begins_with_the_finding_of_its_earliest_violation)
+{
+    struct check_result r = {0};
+    for (int at = 3; at <= 5; at++) {
+        check_expect(&r.example, (struct check_example){.at_us = at % 4 + 1}, "case %d", at);
+    }
+
+    check_fail(&r, "%d calls were lost", 3);
+    assert_string_equal(r.observed, "case 4; 3 calls were lost");
+}
+
 /* Judges write their sentences in the plural, and check_report corrects them. */
 TEST(test_check__a_noun_after_a_count_of_one_is_made_singular)
 {
