@@ -324,6 +324,14 @@ END
     [[ "$output" =~ of\ 200,\ [0-9]+\ failed\ as\ intended,\ [0-9]+\ s\ left ]]
 }
 
+@test "sweep: the help names every supplied experiment" {
+    local file
+    run -0 "$REHOME" sweep --help
+    for file in "$BATS_TEST_DIRNAME"/../../deploy/experiments/*.yaml; do
+        grep -qw -- "$(basename "$file" .yaml)" <<<"$output"
+    done
+}
+
 @test "sweep: long headings take two lines, so that the tables fit 80 columns" {
     run -0 --separate-stderr "$REHOME" sweep slow-follower --seeds 1..2
     [[ "$output" == *$'\nDISK_SLOW. SNAPSHOT_\nLATENCY    KEEPS     TRIALS '* ]]

@@ -168,7 +168,7 @@ static void put_axes(const struct sheet *sheet, const struct graph *g, const str
         const double half = width_of(g->x.ticks[i].label, FONT) / 2;
         fprintf(out, "<path d='M%.1f %dV%d' stroke='#e6e9ef'/>", at, sheet->top, sheet->bottom);
         if (at - half > taken) {
-            taken = at + half + 4;
+            taken = at + half + 10;
             put_text(sheet, (struct graph_point){at, sheet->bottom + 21}, FONT,
                      "text-anchor:middle;fill:" SOFT, g->x.ticks[i].label);
         }
