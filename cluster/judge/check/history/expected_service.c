@@ -27,6 +27,7 @@ static const struct {
     [EXPECTED_SERVICE_SIDE_STAYS] = {WORDS("the active PG side kept its other clients")},
     [EXPECTED_SERVICE_ROUTER_WAITS] = {WORDS(
         "a controller side had lost its disk, and waited for its partner")},
+    [EXPECTED_SERVICE_MANAGER_LAGS] = {WORDS("the active PG side used a node with a stalled disk")},
 };
 #undef WORDS
 
@@ -445,6 +446,20 @@ static bool serve_apart(const struct expected_service *p, uint64_t nodes)
     return (serving & beyond) != 0;
 }
 
+/* Whether the node's disk has stalled since before the device came to its owner. */
+static bool has_missed_move(const struct expected_service *p, struct proc_id node,
+                            struct device_id device)
+{
+    const struct event *moved = history_owner_given(p->h, device, p->at);
+    for (HISTORY_OUTAGES(i, p->h, p->at, p->at)) {
+        const struct history_outage *o = &p->h->outages[i];
+        if (o->fault == FAULT_DISK_STALL && proc_id_eq(o->proc, node) && p->at < o->until) {
+            return moved != NULL && moved->at.us >= o->from;
+        }
+    }
+    return false;
+}
+
 enum expected_service_obstacle expected_service_of_caller(const struct expected_service *p,
                                                           const struct device_info *gateway,
                                                           const struct topology_dialled *number)
@@ -467,9 +482,14 @@ enum expected_service_obstacle expected_service_of_caller(const struct expected_
         passed |= need.homes & ~p->cut[gateway->fleet.v];
     }
     PROC_SET_EACH (side, need.sides) {
-        if (expected_service_is_active(p->h, side, p->at)) {
-            passed |= proc_set_of(topology_proc_of(t, side)->ctimanager_node);
+        const struct proc_id manager = topology_proc_of(t, side)->ctimanager_node;
+        if (!expected_service_is_active(p->h, side, p->at)) {
+            continue;
         }
+        if (has_missed_move(p, manager, point)) {
+            return EXPECTED_SERVICE_MANAGER_LAGS;
+        }
+        passed |= proc_set_of(manager);
     }
     return serve_apart(p, passed) ? EXPECTED_SERVICE_NODES_APART : EXPECTED_SERVICE_CLEAR;
 }

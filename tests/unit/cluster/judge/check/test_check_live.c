@@ -287,6 +287,25 @@ TEST(test_check_live__callers_queue_by_design_for_agents_beyond_a_cut)
     expect_by_design(EXPECTED_SERVICE_NODES_APART);
 }
 
+TEST(test_check_live__a_stalled_cti_manager_excuses_only_a_route_point_that_moved_since)
+{
+    enum { MOVED_SINCE, MOVED_BEFORE, OTHER_NODE, SLOW_DISK, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        good_run_fault(EVENT_FAULT, c == OTHER_NODE ? GOOD_SUB2 : GOOD_SUB1,
+                       c == SLOW_DISK ? "disk_slow" : "disk_stall", CUT);
+        good_run_registers(GOOD_ROUTE_POINT, GOOD_PUB, 9, c == MOVED_BEFORE ? CUT - S : CUT + S,
+                           999);
+        turn_away(3);
+
+        if (c == MOVED_SINCE) {
+            expect_by_design(EXPECTED_SERVICE_MANAGER_LAGS);
+        } else {
+            assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+        }
+    }
+}
+
 TEST(test_check_live__a_gateway_whose_calls_are_all_refused_is_not_served)
 {
     begin();
