@@ -296,7 +296,10 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
     /* Only such a row must know how the call began. */
     const bool from_start = covers_start(c->h, entry, row) && !is_found_late(c, leg, row);
     const struct history_leg *seen_caller = from_start ? caller : NULL;
-    const uint32_t disposition = seen_caller != NULL ? due_disposition(c, entry, row, caller) : 0;
+    uint32_t disposition = 0;
+    if (seen_caller != NULL) {
+        disposition = due_disposition(c, entry, row, seen_caller);
+    }
 
     if (!has_caller(c->h, row, leg, caller)) {
         note_wrong(c, &c->callers, leg, "ANI", known->from, row->ani);

@@ -377,6 +377,14 @@ static int64_t way_home_us(const struct topology *t)
     return max(t->timers.fallback_watch.us, monitor_us) + 2 * t->timers.home_bound.us;
 }
 
+static void note_away(const struct history *h, struct tally *t, struct device_id id,
+                      struct proc_id home)
+{
+    check_expect(&t->missing, (struct check_example){.at_us = h->end_us, .device = id},
+                 "a device should end at %s, but was at %s", topology_name(h->topology, home),
+                 server_name(h, id, h->end_us));
+}
+
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
 static void count_at_home(const struct history *h, struct tally *t)
@@ -440,9 +448,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         if (there) {
             t->moved++;
         } else {
-            check_expect(&t->missing, (struct check_example){.at_us = h->end_us, .device = id},
-                         "a device should end at %s, but was at %s",
-                         topology_name(h->topology, target), server_name(h, id, h->end_us));
+            note_away(h, t, id, target);
         }
     }
 
