@@ -220,6 +220,9 @@ static struct list *next_list(struct run_events *r)
     }
 
     if (own->taken == own->n) {
+        /* The checks run next. One moment of a large site, such as its start, holds 20 MB. */
+        free(own->at);
+        *own = (struct list){0};
         return added->taken < added->n ? added : NULL;
     }
     if (added->taken < added->n && by_time(&added->at[added->taken], &own->at[own->taken]) < 0) {
