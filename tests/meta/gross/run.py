@@ -17,7 +17,7 @@ import tempfile
 import tomllib
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -87,11 +87,15 @@ class Site:
     daemons: Path
     home: Path
     topology: str
+    errors: list[str] = field(default_factory=list)  # of the commands that gave no answer
 
     def rehome(self, *words: str) -> Verdict:
         """What the command printed with --json; empty if that was nothing."""
         environment = os.environ | {"REHOME_BIN": str(self.daemons), "REHOME_HOME": str(self.home)}
         done = subprocess.run([ROOT / "rehome", *words, "--json", "--quiet"], env=environment, capture_output=True, text=True)
+        if done.returncode != 0 and not done.stdout:
+            self.errors.extend([f"rehome {shlex.join(words)}: exit {done.returncode}", *done.stderr.splitlines()])
+
         return json.loads(done.stdout or "{}")
 
     def watch_calls(self) -> None:
@@ -151,6 +155,7 @@ def judge(play: Play, work: Path, topology: str) -> bool:
     if not right:
         lines.append(f"        expected: {f'{play.check} fails' if play.check else 'pass'}")
         lines += [f"        {check['id']}: {check['observed']}" for check in checks if check.get("decides")]
+        lines += [f"        {line}" for line in site.errors]
         if (site.home / "runs").is_dir():
             shutil.copytree(site.home / "runs", ROOT / "build/check/failed", dirs_exist_ok=True, ignore=shutil.ignore_patterns("latest"))
 
