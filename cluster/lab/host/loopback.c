@@ -84,19 +84,15 @@ static bool host_is_free(uint32_t x, uint32_t y, uint32_t host, char ret_taken[L
     return true;
 }
 
-/* Detect a port that is bound to the wildcard address, which rules out every block. Probe three
- * unlikely addresses: binding 0.0.0.0 would also fail for a listener at a single address. */
-static bool everywhere_free(char ret_taken[LOOPBACK_PORT_LEN])
+/* Detect a port that is bound to the wildcard address, which rules out every block. Binding 0.0.0.0
+ * would also fail for a listener at a single address. The caller holds the block, so no other `up`
+ * probes the holder's address at the same moment. */
+static bool everywhere_free(uint32_t x, uint32_t y, char ret_taken[LOOPBACK_PORT_LEN])
 {
-    static const uint32_t odd[] = {3, 7, 11};
     struct port ports[PORTS_MAX];
     uint32_t n = ports_of_all(ports);
     for (uint32_t i = 0; i < n; i++) {
-        uint32_t taken = 0;
-        for (size_t k = 0; k < sizeof odd / sizeof odd[0]; k++) {
-            taken += !is_free(odd[k], 255 - odd[k], 253, ports[i].number, ports[i].type);
-        }
-        if (taken == sizeof odd / sizeof odd[0]) {
+        if (!is_free(x, y, HOLDER_HOST, ports[i].number, ports[i].type)) {
             snprintf(ret_taken, LOOPBACK_PORT_LEN, LOOPBACK_EVERYWHERE "%u", ports[i].number);
             return false;
         }
@@ -104,16 +100,9 @@ static bool everywhere_free(char ret_taken[LOOPBACK_PORT_LEN])
     return true;
 }
 
-/* Reserve the block 127.x.y. Returns the socket that holds it, or -1 if it is in use. */
-static int reserve(const struct topology *t, uint32_t x, uint32_t y,
-                   char ret_taken[LOOPBACK_PORT_LEN])
+static bool block_is_free(const struct topology *t, uint32_t x, uint32_t y,
+                          char ret_taken[LOOPBACK_PORT_LEN])
 {
-    ret_taken[0] = '\0';
-    int holder = bound(x, y, HOLDER_HOST, HOLDER_PORT, SOCK_STREAM);
-    if (holder < 0) {
-        return -1;
-    }
-
     /* An operator port at any host shows another cluster, whatever its topology. */
     bool all_free = true;
     for (uint32_t host = 1; all_free && host < HOLDER_HOST; host++) {
@@ -122,12 +111,7 @@ static int reserve(const struct topology *t, uint32_t x, uint32_t y,
     for (uint32_t i = 0; all_free && i < t->procs_n; i++) {
         all_free = host_is_free(x, y, t->procs[i].host, ret_taken);
     }
-
-    if (!all_free) {
-        close(holder);
-        return -1;
-    }
-    return holder;
+    return all_free;
 }
 
 /* Parse "127.x.y", with nothing after it. */
@@ -156,9 +140,6 @@ enum err loopback_reserve(const struct topology *topology, const char *wanted, u
     if (wanted != NULL && !read_block(wanted, &x, &y)) {
         return ERR_INVALID;
     }
-    if (!everywhere_free(ret_taken)) {
-        return ERR_IN_USE;
-    }
 
     const uint32_t tries = wanted != NULL ? 1 : TRIES_MAX;
     for (uint32_t i = 0; i < tries; i++) {
@@ -168,12 +149,22 @@ enum err loopback_reserve(const struct topology *topology, const char *wanted, u
             y = (uint32_t)(at % 256);
         }
 
-        int fd = reserve(topology, x, y, ret_taken);
-        if (fd >= 0) {
+        ret_taken[0] = '\0';
+        const int holder = bound(x, y, HOLDER_HOST, HOLDER_PORT, SOCK_STREAM);
+        if (holder < 0) {
+            continue;
+        }
+
+        if (!everywhere_free(x, y, ret_taken)) {
+            close(holder);
+            return ERR_IN_USE;
+        }
+        if (block_is_free(topology, x, y, ret_taken)) {
             snprintf(ret_block, LOOPBACK_LEN, "127.%u.%u", x, y);
-            *ret_fd = fd;
+            *ret_fd = holder;
             return ERR_OK;
         }
+        close(holder);
     }
     return ERR_IN_USE;
 }

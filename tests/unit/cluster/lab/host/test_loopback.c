@@ -15,6 +15,22 @@
 static const struct topology topology = {.procs_n = 1, .procs = {{.name = "pub", .host = 7}}};
 static char taken[LOOPBACK_PORT_LEN];
 
+/* The calls of bind, by whether the address is in the block 127.98.7. */
+static uint32_t binds_inside, binds_outside;
+
+int real_bind(int fd, const struct sockaddr_in *address, socklen_t size) __asm__("__real_bind");
+int counted_bind(int fd, const struct sockaddr_in *address, socklen_t size) __asm__("__wrap_bind");
+
+int counted_bind(int fd, const struct sockaddr_in *address, socklen_t size)
+{
+    if (ntohl(address->sin_addr.s_addr) >> 8 == (127u << 16 | 98u << 8 | 7u)) {
+        binds_inside++;
+    } else {
+        binds_outside++;
+    }
+    return real_bind(fd, address, size);
+}
+
 TEST(test_loopback__a_reserved_block_is_not_given_out_again)
 {
     char first[LOOPBACK_LEN];
@@ -115,5 +131,23 @@ TEST(test_loopback__a_wildcard_listener_rules_out_every_block)
 
     close(foreign);
     assert_int_equal(loopback_reserve(&topology, NULL, 99, block, &fd, taken), ERR_OK);
+    close(fd);
+}
+
+/* Two `up` that probed the same address at the same moment would take each other for a wildcard
+ * listener. */
+TEST(test_loopback__no_address_outside_the_block_is_probed)
+{
+    char block[LOOPBACK_LEN];
+    int fd = -1;
+    if (!enter_new_namespace()) {
+        skip();
+    }
+
+    binds_inside = 0;
+    binds_outside = 0;
+    assert_int_equal(loopback_reserve(&topology, "127.98.7", 0, block, &fd, taken), ERR_OK);
+    assert_int_not_equal(binds_inside, 0);
+    assert_int_equal(binds_outside, 0);
     close(fd);
 }
