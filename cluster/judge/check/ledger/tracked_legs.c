@@ -334,18 +334,21 @@ static bool was_cut(const struct history *h, const struct event *tracked, size_t
     return false;
 }
 
+/* A side writes the records of all its legs before it logs that it gives up. So they are in its log
+ * even if that was its last event. */
+static bool gave_up(const struct history *h, const struct event *tracked, int64_t until)
+{
+    const struct event *standby =
+        history_next(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
+    return standby != NULL && standby->at.us <= until;
+}
+
 /* Whether the side itself had to write the record by `until`, at which it still ran. */
 static bool was_due(const struct history *h, const struct event *tracked, int64_t until)
 {
     const size_t end = history_from(h, until + 1);
-    const struct event *standby =
-        history_next(h, EVENT_PG_STANDBY, tracked->proc, index_of(h, tracked));
     const bool drained = tracked->at.us < h->delivered_us && h->delivered_us <= until;
 
-    /* A side that gives up writes the records of all its legs. */
-    if (standby != NULL && index_of(h, standby) < end) {
-        return true;
-    }
     if (agent_was_free(h, tracked, end) || was_cut(h, tracked, end)) {
         return true;
     }
@@ -468,10 +471,10 @@ static bool is_owed(const struct history *h, const struct event *tracked)
 {
     const struct history_outage *death = death_after(h, tracked->proc, tracked->at.us);
     if (death == NULL) {
-        return was_due(h, tracked, h->end_us);
+        return gave_up(h, tracked, h->end_us) || was_due(h, tracked, h->end_us);
     }
 
-    if (was_due(h, tracked, death->logged)) {
+    if (gave_up(h, tracked, death->from) || was_due(h, tracked, death->logged)) {
         return true;
     }
 

@@ -54,6 +54,24 @@ TEST(test_tracked_legs__a_standby_owes_the_records_of_its_dead_peer_unless_it_sl
     }
 }
 
+TEST(test_tracked_legs__a_side_that_dies_after_it_gave_up_has_written_its_records)
+{
+    for (int gives_up = 0; gives_up < 2; gives_up++) {
+        struct tracked_legs tracked;
+        switched();
+        tracks(GOOD_PGA, 0x700, 500);
+        good_run_event(gives_up ? EVENT_PG_STANDBY : EVENT_PROVIDER_DOWN, GOOD_PGA,
+                       T + GOOD_MS * 900);
+        good_run_fault(EVENT_FAULT, GOOD_PGA, "power", T + 950 * GOOD_MS);
+        good_run_finish();
+
+        tracked_legs_find(&good, &tracked);
+        assert_int_equal(tracked.unwritten_n, gives_up ? 1 : 0);
+        tracked_legs_free(&tracked);
+        history_free(&good);
+    }
+}
+
 static void private_cut(enum event_kind kind, int64_t at_ms)
 {
     good_run_fault(kind, GOOD_PGA, "partition private", T + at_ms * GOOD_MS);
