@@ -149,11 +149,32 @@ static bool may_end_unanswered(const struct service_judge *s, const struct event
            end->at.us - ring->at.us >= limit_us - limit_us / TOLERANCE_EARLY_PART;
 }
 
+/* A CVP server dials again for a caller whose call was not routed, until that caller gives up. It
+ * pauses between its tries, and a node's refusal leaves no event. */
+static bool has_kept_caller(const struct service_judge *s, const struct event *dial)
+{
+    const struct history *h = s->h;
+    const int64_t from = dial->at.us - h->topology->timers.live_bound.us;
+    const struct key_index_row row = service_events_of(h, dial->device, from, dial->at.us);
+
+    for (uint32_t i = row.n; i > 0; i--) {
+        const struct event *e = &h->events[row.at[i - 1]];
+        if (e->kind == EVENT_CALLER_KEPT && device_id_eq(e->device, dial->device) &&
+            dial->at.us - e->at.us - TOLERANCE_KEY_US <= event_caller_kept_patience(e)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_cause(const struct service_judge *s, const struct event *e, enum acts_change change)
 {
     if (change == ACTS_RINGS) {
         const struct wait w = wait_at(s, e);
         return w.waits && !device_id_some(w.ringing);
+    }
+    if (change == ACTS_DIALS) {
+        return has_act(s, e, change) || has_kept_caller(s, e);
     }
     return has_act(s, e, change) || (change == ACTS_ENDS && may_end_unanswered(s, e));
 }

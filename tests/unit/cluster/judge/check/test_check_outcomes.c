@@ -398,6 +398,24 @@ TEST(test_check_outcomes__an_end_without_an_act_is_judged_only_among_our_own_peo
     }
 }
 
+TEST(test_check_outcomes__a_gateway_dials_without_an_act_only_for_a_kept_caller_who_waits)
+{
+    enum { KEPT, KEPT_ELSEWHERE, GAVE_UP, NOT_KEPT, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        if (c != NOT_KEPT) {
+            const uint32_t gateway = c == KEPT_ELSEWHERE ? GOOD_GATEWAY + 1 : GOOD_GATEWAY;
+            at_phone(EVENT_CALLER_KEPT, gateway, CALL + 1, 17 * S)->value =
+                c == GAVE_UP ? S : 5 * S;
+        }
+        dials(GOOD_GATEWAY, "1012", CALL, 20 * S);
+        rings(12, CALL, 20 * S + 1);
+
+        assert_int_equal(judged_by(check_service_call_4), c == KEPT ? VERDICT_PASS : VERDICT_FAIL);
+    }
+}
+
 TEST(test_check_outcomes__a_retrieve_ends_only_the_consultation)
 {
     for (uint64_t held = CALL; held <= CALL + 1; held++) {
