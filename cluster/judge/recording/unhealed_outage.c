@@ -66,6 +66,11 @@ static struct stranded find_devices(const struct search *s)
             continue;
         }
 
+        /* The site survives the loss of a gateway, if find_numbers sees callers get through. */
+        if (state->devices[id.v].closed) {
+            continue;
+        }
+
         /* A phone that has only just hung up had no time to register. */
         if (user->after_call && user->downtime.since_us > hung_up_by) {
             continue;

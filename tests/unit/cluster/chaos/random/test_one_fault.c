@@ -130,9 +130,9 @@ static void draw_sides(struct run *r, struct sim_fault *f)
     const bool swapped = one_in(r, 2);
 
     /* A leader that keeps its majority strands the nodes beyond the cut. If it lost its PG side as
-     * well, no side would have a CTI Manager, and no site survives that. */
+     * well, no side would have a CTI Manager; without the fleet, the phones might have no node. */
     if ((other & nodes) != 0 && (other & nodes) != nodes) {
-        other &= ~wired;
+        other &= ~(wired | design_kind(r->t, PROC_FLEET));
     }
 
     f->group = swapped ? other : one;
@@ -469,6 +469,30 @@ TEST(test_one_fault__an_outage_that_is_left_in_place_fails_live_1_alone)
 {
     try_seeds(30, run_begin_anywhere, misjudges_an_outage);
     assert_true(closed_runs > 0);
+}
+
+TEST(test_one_fault__a_lost_gateway_is_an_outage_only_if_it_was_the_last)
+{
+    static struct run r;
+    static struct verdicts v;
+
+    for (int all = 0; all < 2; all++) {
+        run_begin(&r, 1);
+        for (uint32_t i = 0; i < (all ? r.t->gateways_n : 1); i++) {
+            struct sim_fault f = {.kind = FAULT_ENTRY,
+                                  .target = proc_set_first(design_kind(r.t, PROC_FLEET))};
+            snprintf(f.entry, sizeof f.entry, "gw%u", i + 1);
+            assert_true(sim_world_inject(r.world, &f));
+        }
+        run_for(&r, 20 * S);
+        run_end(&r);
+
+        judge(&r.whole, true, &v);
+        for (const struct check_result *c = v.of; c < v.of + v.n; c++) {
+            assert_int_equal(c->verdict == VERDICT_FAIL, all && strcmp(c->id, "LIVE-1") == 0);
+        }
+        run_free(&r);
+    }
 }
 
 /* -- A harmless fault excuses nothing. -- */
