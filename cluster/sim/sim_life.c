@@ -165,6 +165,14 @@ void sim_life_last(struct sim_life *l, struct instant now)
     }
 }
 
+enum err sim_life_failure(const struct sim_life *l)
+{
+    if (l->node != NULL && l->node->failure != ERR_OK) {
+        return l->node->failure;
+    }
+    return l->raft != NULL ? sim_raft_failure(l->raft) : ERR_OK;
+}
+
 bool sim_life_ended(const struct sim_life *l)
 {
     return (l->raft != NULL && sim_raft_failure(l->raft) != ERR_OK) ||

@@ -45,6 +45,8 @@ struct sim_life_parts sim_life_parts(struct sim_life *l);
 void sim_life_stop(struct sim_life *l, struct instant now);
 /* Run main()'s final clean-up, after the last turn. */
 void sim_life_last(struct sim_life *l, struct instant now);
+/* Why a node stops itself; ERR_OK if nothing has failed. */
+enum err sim_life_failure(const struct sim_life *l);
 /* Whether the process wants to end, because it was asked to, or its disk or libraft failed. */
 bool sim_life_ended(const struct sim_life *l);
 void sim_life_free(struct sim_life **l);

@@ -627,9 +627,13 @@ void sim_proc_kill(struct sim_proc *p, enum sim_end how)
 void sim_proc_stop(struct sim_proc *p)
 {
     ASSERT(p->alive);
+    const enum err failure = sim_life_failure(p->life);
+    struct event stop = {.kind = EVENT_PROCESS_STOP};
+    snprintf(stop.text, sizeof stop.text, "%s", failure != ERR_OK ? err_text(failure) : "");
+
     p->turn.now = now_of(p);
     sim_life_stop(p->life, p->turn.now);
-    trace(p, &(struct event){.kind = EVENT_PROCESS_STOP});
+    trace(p, &stop);
 
     hub_turn(p->turn.hub, p->turn.now);
     sim_life_last(p->life, p->turn.now);

@@ -495,6 +495,25 @@ TEST(test_one_fault__a_lost_gateway_is_an_outage_only_if_it_was_the_last)
     }
 }
 
+TEST(test_one_fault__a_node_that_stops_itself_does_not_end_the_figures)
+{
+    static struct run r;
+    run_begin(&r, 1);
+    const struct sim_fault full = {.kind = FAULT_DISK_FULL, .target = topology_publisher(r.t)};
+    const struct sim_fault crash = {.kind = FAULT_CRASH,
+                                    .target = topology_proc_named(r.t, "sub1")};
+    assert_true(sim_world_inject(r.world, &full));
+    assert_true(sim_world_inject(r.world, &crash));
+    run_for(&r, 5 * S);
+    assert_false(sim_proc_alive(sim_world_proc(r.world, full.target)));
+    run_end(&r);
+
+    history_prepare(&r.whole);
+    assert_true(run_figures_end(&r.whole) >= sim_world_now(r.world) - 1);
+    history_free(&r.whole);
+    run_free(&r);
+}
+
 /* -- A harmless fault excuses nothing. -- */
 
 /* The test knows its own fault by the id, and does not ask what the checks take for harmless. */
