@@ -67,10 +67,6 @@ static int64_t listened_after(const struct history *h, const struct history_leg 
  * party's line in the call log may come seconds later, so its CALL_END event counts, too. */
 static int64_t silence_after_hangup(const struct history *h, const struct history_leg *leg)
 {
-    if (leg->open) {
-        return 0;
-    }
-
     int64_t longest = 0;
     struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {

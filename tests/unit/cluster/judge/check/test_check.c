@@ -105,6 +105,21 @@ TEST(test_check__call_1_forgives_silence_after_the_other_party_hung_up)
     history_free(&good);
 }
 
+/* In a conference, a leg outlives the party whose media it has given up. */
+TEST(test_check__call_1_forgives_a_leg_that_is_still_up_only_if_a_party_has_left)
+{
+    for (int left = 0; left <= 1; left++) {
+        good_run_make();
+        good_legs[GOOD_LEG_KEPT + 1].open = true;
+        good_legs[GOOD_LEG_KEPT + 1].gap_us = 2000 * GOOD_MS;
+        good_legs[GOOD_LEG_KEPT + 1].end_us += left ? 5000 * GOOD_MS : 0;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict, left ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* The caller's CallManager died before it learned of the answer, so the caller never sent media. */
 TEST(test_check__call_1_forgives_a_caller_who_was_never_connected)
 {
