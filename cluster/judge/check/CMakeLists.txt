@@ -2,6 +2,7 @@ rehome_library(check PURE
     SOURCES
         check.c
         piece_results.c
+        history/awake.c
         history/calm.c
         history/cases.c
         history/island_claims.c

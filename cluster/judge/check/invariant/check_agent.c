@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/sip_history.h"
@@ -54,8 +55,8 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
     const struct event *down =
         connectivity_last_event(h, EVENT_LINK_DOWN, owner, t->phones[device.v - 1].fleet,
                                 LINK_STATION, history_from(h, at + TOLERANCE_PHONE_NEWS_US));
-    return down != NULL &&
-           at - down->at.us <= topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
+    const int64_t grace_us = topology_expiry(t, device).us + t->timers.phone_keepalive.us / 2;
+    return down != NULL && down->at.us >= awake_start(h, owner, at, grace_us);
 }
 
 /* Whether the router has just woken from a hang that began before it could hear of the loss. It
@@ -112,13 +113,15 @@ static int64_t reportable_since(const struct history *h, struct device_id device
     return max(lost, change->at.us);
 }
 
-/* Since when the side's link to a controller side has been stalled at `at`; or FOREVER. */
+/* Since when the side's link to a controller side has been stalled at `at`, if the controller
+ * side has not had to give it up; or FOREVER. */
 static int64_t path_stalled_since(const struct history *h, struct proc_id side, int64_t at)
 {
+    const int64_t timeout_us = timeouts_mesh_us(&h->topology->timers);
     int64_t since = HISTORY_FOREVER;
     PROC_SET_EACH (router, design_kind(h->topology, PROC_ICM)) {
         const int64_t stalled = connectivity_stalled_since(h, side, router, LINK_CONTROLLER, at);
-        if (stalled >= at - timeouts_mesh_us(&h->topology->timers)) {
+        if (stalled >= awake_start(h, router, at, timeout_us)) {
             since = min(since, stalled);
         }
     }
@@ -129,7 +132,7 @@ static int64_t path_stalled_since(const struct history *h, struct proc_id side, 
  * router, without having to time out by `at`; or FOREVER. */
 static int64_t news_held_since(const struct history *h, struct proc_id side, int64_t at)
 {
-    const int64_t due = at - timeouts_jtapi_us(&h->topology->timers);
+    const int64_t due = awake_start(h, side, at, timeouts_jtapi_us(&h->topology->timers));
     const int64_t silent = connectivity_manager_silent_since(h, side, due, at);
     return min(silent >= due ? silent : HISTORY_FOREVER, path_stalled_since(h, side, at));
 }
@@ -445,15 +448,14 @@ static void judge_logout(const struct history *h, const struct event *e, struct 
 
     /* A cut may hold a report back until the JTAPI link times out and is resumed. The claim
      * that a registration replaces ends a moment after it. */
-    const int64_t held_us = timeouts_jtapi_us(&h->topology->timers);
-    const bool caused =
-        was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
-        was_off(h, info.device, e->at.us) ||
-        left_view(h, e->proc, info.device, login,
-                  max(recent - held_us, login + TOLERANCE_PHONE_NEWS_US), e->at.us) ||
-        was_taken(h, info.device, e->epoch, recent - held_us, e->at.us) ||
-        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
-        was_still_talking(h, info.device, e->epoch, recent - held_us, e->at.us);
+    const int64_t held = awake_start(h, e->proc, recent, timeouts_jtapi_us(&h->topology->timers));
+    const bool caused = was_affected(h, e->proc, info.device, e->epoch, since, e->at.us) ||
+                        was_off(h, info.device, e->at.us) ||
+                        left_view(h, e->proc, info.device, login,
+                                  max(held, login + TOLERANCE_PHONE_NEWS_US), e->at.us) ||
+                        was_taken(h, info.device, e->epoch, held, e->at.us) ||
+                        node_lagged(h, e->proc, info.device, e->epoch, e->at.us) ||
+                        was_still_talking(h, info.device, e->epoch, held, e->at.us);
     t->cases.judged++;
     t->causeless += check_note_if(&t->example, !caused, e);
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
@@ -188,7 +189,6 @@ static int64_t due_from(const struct history *h, struct device_id id,
 static void count_failovers(const struct history *h, const struct history_outage *o,
                             struct tally *t)
 {
-    int64_t bound = h->topology->timers.home_bound.us;
     const uint64_t fleets = fleets_deprived(h, o);
     uint64_t early = 0;
     uint64_t on_the_way = 0;
@@ -208,6 +208,9 @@ static void count_failovers(const struct history *h, const struct history_outage
             cases_excuse(&t->cases, 1, IN_A_CALL);
             continue;
         }
+
+        const int64_t bound =
+            awake_timeout_us(h, info.fleet, from, h->topology->timers.home_bound.us);
         if (outages_gateway_off(h, &info, from, from + bound)) {
             cases_excuse(&t->cases, 1, NO_POWER);
             continue;
@@ -574,7 +577,7 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
 static bool had_reason(const struct history *h, struct proc_id fleet, struct proc_id node,
                        int64_t left, int64_t moved)
 {
-    int64_t from = left - detection_us(h);
+    int64_t from = awake_start(h, fleet, left, detection_us(h));
     return was_down(h, node, from, moved) || connectivity_hindered(h, node, fleet, from, moved) ||
            history_lacked_lease(h, node, from, moved);
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/island_claims.h"
@@ -74,6 +75,14 @@ static void judge_meetings(const struct history *h, meeting_judge *judge, struct
     }
 }
 
+/* How long the two nodes may take from `from` on to settle their claims. Both must be awake. */
+static int64_t settling_us(const struct history *h, const struct meeting *m, int64_t from,
+                           int64_t usual_us)
+{
+    return max(awake_timeout_us(h, m->claims[0]->node, from, usual_us),
+               awake_timeout_us(h, m->claims[1]->node, from, usual_us));
+}
+
 static int64_t began(const struct meeting *m)
 {
     return max(m->claims[0]->from, m->claims[1]->from);
@@ -124,7 +133,7 @@ static void judge_overlap(const struct history *h, const struct meeting *m, stru
     const struct proc_id a = m->claims[0]->node, b = m->claims[1]->node;
     const bool slowed = is_slowed(h, a, b, from, until) || is_slowed(h, b, a, from, until);
     const int64_t allowed_us = slowed ? h->topology->timers.live_bound.us : delivery_us(h);
-    count(t, m, until - from <= allowed_us);
+    count(t, m, until - from <= settling_us(h, m, from, allowed_us));
 }
 
 void check_island_1(const struct history *h, struct check_result *ret)
@@ -251,7 +260,8 @@ static void judge_reset(const struct history *h, const struct meeting *m, struct
         return;
     }
 
-    count(t, m, max(m->claims[0]->until, m->claims[1]->until) <= m->from + delivery_us(h));
+    const int64_t due = m->from + settling_us(h, m, m->from, delivery_us(h));
+    count(t, m, max(m->claims[0]->until, m->claims[1]->until) <= due);
 }
 
 /* A duplicate is explained if both nodes had made their claims, and have been apart since the

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/promise/incident.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/ledger/expect.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -73,6 +74,14 @@ const struct history_move *incident_noticed(const struct history *h, struct devi
 int64_t incident_delay_us(const struct history *h, int64_t real_us)
 {
     return h->exact ? expect_slack_us(h) : real_us;
+}
+
+int64_t incident_notice_us(const struct history *h, struct proc_id side, int64_t from)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    const int64_t usual_us = t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
+                             incident_delay_us(h, TOLERANCE_PG_NOTICE_US);
+    return awake_timeout_us(h, side, from, usual_us);
 }
 
 int64_t incident_injected_us(const struct history *h)

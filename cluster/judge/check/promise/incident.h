@@ -39,6 +39,8 @@ int64_t incident_next(const struct history *h);
 int64_t incident_next_of(const struct history *h, struct proc_id node);
 /* The time that a message may take, and its event: `real_us`, but far less in virtual time. */
 int64_t incident_delay_us(const struct history *h, int64_t real_us);
+/* How long a PG side may take to log the loss of a partner that is silent since `from`. */
+int64_t incident_notice_us(const struct history *h, struct proc_id side, int64_t from);
 /* Whether, by the topology, the fault takes down an active PG side or its CTI Manager, so that the
  * other side must take over. If so, the sides are that pair's; otherwise those of the first pair
  * with an active side, if any. */

@@ -67,17 +67,17 @@ static int64_t missed(const struct history *h, struct proc_id side, const struct
 void promise_cut_noticed(const struct history *h, struct check_result *ret)
 {
     struct cuts c;
-    const struct topology_timers *t = &h->topology->timers;
-    int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           incident_delay_us(h, TOLERANCE_PG_NOTICE_US));
     if (!find_private(h, ret, &c)) {
         return;
     }
 
+    int64_t bound = 0;
     int64_t slowest = 0;
     uint64_t good = 0;
     uint64_t late = 0;
     for (uint32_t i = 0; i < c.private_n; i++) {
+        bound = check_at_most(ret, max(incident_notice_us(h, c.sides.before, c.private[i].from),
+                                       incident_notice_us(h, c.sides.other, c.private[i].from)));
         int64_t a = missed(h, c.sides.before, c.private[i]);
         int64_t b = missed(h, c.sides.other, c.private[i]);
         int64_t both = max(a, b);

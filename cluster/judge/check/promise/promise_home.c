@@ -1,6 +1,7 @@
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 #include "node/base/raft_timers.h"
@@ -52,7 +53,6 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
         return;
     }
 
-    int64_t bound = check_at_most(ret, usual);
     uint64_t there_then = 0;
     uint64_t idle = 0;
     uint64_t moved = 0;
@@ -74,7 +74,7 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
         idle++;
         target = history_first_living(h, info.group, made);
         int64_t there = arrived(h, d, target, fault->from);
-        moved += there <= made + bound;
+        moved += there <= made + check_at_most(ret, awake_timeout_us(h, info.fleet, made, usual));
         if (there != HISTORY_FOREVER && there - fault->from > slowest) {
             slowest = there - fault->from; /* late arrivals count, too */
         }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/promise/promise_icm.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -76,7 +77,8 @@ void promise_icm_alone(const struct history *h, struct check_result *ret)
         return;
     }
 
-    int64_t bound = check_at_most(ret, detection_us(h, fault, other) + TOLERANCE_TAKE_OVER_US);
+    const int64_t usual_us = detection_us(h, fault, other) + TOLERANCE_TAKE_OVER_US;
+    const int64_t bound = check_at_most(ret, awake_timeout_us(h, other, fault->from, usual_us));
     check_report(ret, check_pass_if(ret, took <= bound),
                  "%s serves alone %lld ms after the failure (bound %lld ms)",
                  topology_name(h->topology, other), (long long)(took / MS),

@@ -73,14 +73,12 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
 void promise_pg_noticed(const struct history *h, struct check_result *ret)
 {
     struct incident_sides sides;
-    const struct topology_timers *t = &h->topology->timers;
     if (!incident_must_switch(h, ret, &sides)) {
         return;
     }
 
     int64_t t0 = history_fault(h)->from;
-    int64_t bound = check_at_most(ret, t->private_heartbeat.us * ((int64_t)t->private_misses + 1) +
-                                           incident_delay_us(h, TOLERANCE_PG_NOTICE_US));
+    const int64_t bound = check_at_most(ret, incident_notice_us(h, sides.other, t0));
 
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];

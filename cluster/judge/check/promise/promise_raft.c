@@ -1,4 +1,5 @@
 /* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -136,8 +137,9 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     }
 
     const int64_t believed = down->at.us - fault->from;
+    const int64_t usual_us = TOLERANCE_STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us;
     const int64_t bound =
-        check_at_most(ret, TOLERANCE_STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us);
+        check_at_most(ret, awake_timeout_us(h, fault->proc, fault->from, usual_us));
     check_report(
         ret, check_pass_if(ret, raised == 0 && believed <= bound),
         "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "

@@ -4,6 +4,7 @@
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_icm.h"
 
+#include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -117,9 +118,12 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
     uint64_t bad = 0;
     int64_t slowest = 0;
     const struct topology_timers *t = &h->topology->timers;
-    int64_t bound = check_at_most(ret, timeouts_private_us(t) + TOLERANCE_TAKE_OVER_US);
+    const int64_t usual_us = timeouts_private_us(t) + TOLERANCE_TAKE_OVER_US;
+    int64_t bound = check_at_most(ret, usual_us);
 
     for (uint32_t k = 0; k < n; k++) {
+        bound = check_at_most(ret, max(awake_timeout_us(h, all[k].alone, all[k].from, usual_us),
+                                       awake_timeout_us(h, all[k].leaves, all[k].from, usual_us)));
         int64_t alone = entered_at(h, &all[k], all[k].alone, MDS_STATE_ISOLATED_ENABLED);
         int64_t left = entered_at(h, &all[k], all[k].leaves, MDS_STATE_ISOLATED_DISABLED);
         bool both =

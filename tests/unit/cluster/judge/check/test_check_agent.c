@@ -177,6 +177,38 @@ TEST(test_check_agent__agt_1_excuses_a_side_while_a_fault_keeps_its_cti_manager_
     }
 }
 
+/* The link falls silent at 50 s, so without a hang pgb has to give it up by 53 s. */
+TEST(test_check_agent__agt_1_counts_all_but_a_sides_own_hang_towards_its_timeout)
+{
+    const struct {
+        struct proc_id proc;
+        const char *fault;
+        int64_t from_ms, until_ms;
+        enum verdict verdict;
+    } hangs[] = {
+        {GOOD_PGB, "hang", 51000, 55000, VERDICT_PASS},
+        {GOOD_PGB, "hang", 45000, 54000, VERDICT_PASS},
+        {GOOD_PGB, "hang", 51000, 53000, VERDICT_FAIL}, /* it was awake for longer than that */
+        {GOOD_PGB, "hang", 40000, 49000, VERDICT_FAIL},
+        {GOOD_PGA, "hang", 51000, 55000, VERDICT_FAIL},
+        {GOOD_PGB, "disk_stall", 51000, 55000, VERDICT_FAIL},
+    };
+
+    for (size_t i = 0; i < sizeof hangs / sizeof hangs[0]; i++) {
+        good_run_make();
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 52000 * GOOD_MS)->device.v = 3;
+        route_to_phone_3(56500);
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "unplug", 50000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "unplug", 58000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, hangs[i].proc, hangs[i].fault, hangs[i].from_ms * GOOD_MS);
+        good_run_fault(EVENT_HEAL, hangs[i].proc, hangs[i].fault, hangs[i].until_ms * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict, hangs[i].verdict);
+        history_free(&good);
+    }
+}
+
 static void cut_one_way(struct proc_id from, struct proc_id to, uint32_t id, int64_t at_ms)
 {
     const size_t first = good.events_n;
@@ -265,6 +297,18 @@ TEST(test_check_agent__agt_1_allows_a_call_for_a_lost_phone_only_during_its_grac
 
     route_after_a_cut(56500);
     good_run_caught("AGT-1");
+}
+
+TEST(test_check_agent__agt_1_lengthens_a_phones_grace_only_by_the_hang_of_its_node)
+{
+    for (int64_t hang_ms = 100; hang_ms <= 3100; hang_ms += 3000) {
+        route_after_a_cut(58000);
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "hang", 50500 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "hang", (50500 + hang_ms) * GOOD_MS);
+        good_run_finish();
+        assert_int_equal(good_run_judged("AGT-1")->verdict == VERDICT_FAIL, hang_ms == 100);
+        history_free(&good);
+    }
 }
 
 TEST(test_check_agent__agt_1_catches_a_logout_without_cause)

@@ -18,6 +18,24 @@ TEST(test_check_home__home_1_catches_a_phone_that_fails_over_too_late)
     good_run_caught("HOME-1");
 }
 
+TEST(test_check_home__home_1_lengthens_its_bound_only_by_the_hang_of_the_fleet)
+{
+    for (int64_t hang_ms = 3000; hang_ms <= 5000; hang_ms += 2000) {
+        good_run_make();
+        for (struct event *e = good_events; e < good_events + good.events_n; e++) {
+            if (e->kind == EVENT_REGISTERED && e->device.v == 9 && e->epoch == 2) {
+                e->at.us = GOOD_FAULT + 9000 * GOOD_MS;
+            }
+        }
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", GOOD_FAULT + 1000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", GOOD_FAULT + (1000 + hang_ms) * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, hang_ms == 3000);
+        history_free(&good);
+    }
+}
+
 /* Without a majority no node may accept the phone's registration. */
 TEST(test_check_home__home_1_lets_a_phone_wait_for_a_majority)
 {
