@@ -37,6 +37,8 @@ struct rescue {
     struct backup newest;          /* of the most up-to-date log; empty if there is none */
     char before[WORKDIR_PATH_MAX]; /* the backup that undoes a restore; may be empty */
     struct proc_id survivor;
+    bool from_aside;   /* the survivor's best log is an old one that was set aside */
+    bool from_nothing; /* it has lost its disk, and has no old log either */
     bool agreed;
 };
 
@@ -345,34 +347,75 @@ static int refuse_majority(const struct rescue *r)
         members_names(&r->c->topology, members.voters & r->rebuild.answering, names));
 }
 
+/* The node with the longest of the logs that were read, old or not; none if all are blank. */
+static struct proc_id best_survivor(const struct stored_logs *logs)
+{
+    struct proc_id best = {0};
+    PROC_SET_EACH (id, (logs->read & ~logs->abstaining) | logs->old) {
+        if (!proc_id_some(best) || logs->ends[id.v] > logs->ends[best.v]) {
+            best = id;
+        }
+    }
+    return best;
+}
+
+static int refuse_survivor(const struct rescue *r, const char *why)
+{
+    const char *name = name_of(r, r->survivor);
+    const struct proc_id best = best_survivor(r->logs);
+    if (!proc_id_some(best)) {
+        return outcome_error(OUTCOME_DATA, "rehome raft restore FILE", "%s is no survivor: %s",
+                             name, why);
+    }
+
+    char next[ADVICE_MAX];
+    snprintf(next, sizeof next, "rehome raft recover %s", name_of(r, best));
+    return outcome_error(OUTCOME_DATA, next, "%s is no survivor: %s. %s has %s", name, why,
+                         name_of(r, best),
+                         proc_set_has(r->logs->old, best) ? "the log of an old copy" : "its log");
+}
+
+/* A survivor that has lost its disk and has no old log is the last resort. */
+static int refuse_needless_loss(const struct rescue *r)
+{
+    TRY(stored_logs_refuse(r->logs, &r->c->topology, r->logs->unreadable));
+    if (backup_differences(&r->content, &r->newest) > 0) {
+        return refuse_survivor(r, "it has lost its log");
+    }
+    return OUTCOME_DONE;
+}
+
+static int take_survivor(struct rescue *r, const struct stored_logs *own)
+{
+    const struct topology *t = &r->c->topology;
+    TRY(stored_logs_refuse(own, t, UINT64_MAX));
+    if ((r->logs->read | r->logs->old) == 0) {
+        TRY(stored_logs_refuse(r->logs, t, UINT64_MAX));
+    }
+
+    if ((own->read | own->old) == 0) {
+        const char *why = own->why[r->survivor.v];
+        return refuse_survivor(r, why[0] != '\0' ? why : "it has no log");
+    }
+    if (members_of(r->logs->newest.members, r->survivor) == MEMBERSHIP_SPARE) {
+        return outcome_error(OUTCOME_NO, "recover from a member", "%s is a spare, and gets no log",
+                             name_of(r, r->survivor));
+    }
+
+    TRY(stored_backup_extract(r->c, &own->newest, &r->content));
+    r->from_aside = own->aside != 0;
+    r->from_nothing = (own->abstaining & ~own->old) != 0;
+    return r->from_nothing ? refuse_needless_loss(r) : OUTCOME_DONE;
+}
+
 /* Read all logs, and take the content from the survivor's. */
 static int read_survivor(struct rescue *r)
 {
-    const char *name = name_of(r, r->survivor);
     struct stored_logs *own = NULL;
     TRY(read_logs(r));
     TRY(stored_logs_read_some(r->c, proc_set_of(r->survivor), accepted_logs(r), &own));
 
-    int code = OUTCOME_DONE;
-    if ((own->unreadable | own->unreached) != 0) {
-        code = stored_logs_refuse(own, &r->c->topology, UINT64_MAX);
-    } else if (r->logs->read == 0 && (r->logs->unreadable | r->logs->unreached) != 0) {
-        code = stored_logs_refuse(r->logs, &r->c->topology, UINT64_MAX);
-    } else if (own->read == 0) {
-        char next[MEMBERS_NAMES_LEN + 64] = "rehome raft restore FILE";
-        if (r->logs->read != 0) {
-            snprintf(next, sizeof next, "rehome raft recover %s",
-                     name_of(r, proc_set_first(r->logs->read)));
-        }
-        code = outcome_error(OUTCOME_DATA, next, "%s is no survivor: %s", name,
-                             own->empty != 0 ? "it has no log" : own->why[r->survivor.v]);
-    } else if (members_of(r->logs->newest.members, r->survivor) == MEMBERSHIP_SPARE) {
-        code = outcome_error(OUTCOME_NO, "recover from a member", "%s is a spare, and gets no log",
-                             name);
-    } else {
-        code = stored_backup_extract(r->c, &own->newest, &r->content);
-    }
-
+    const int code = take_survivor(r, own);
     stored_logs_free(&own);
     return code;
 }
@@ -385,9 +428,10 @@ static uint64_t other_members(const struct rescue *r)
 static void tell_other(const struct rescue *r, struct proc_id id)
 {
     const char *state = proc_set_has(r->rebuild.answering, id) ? "answers" : "does not answer";
-    if (proc_set_has(r->logs->read, id)) {
-        outcome_progress("  %s %s; its log can be read, and ends at entry %" PRIu64, name_of(r, id),
-                         state, r->logs->ends[id.v]);
+    if (proc_set_has(r->logs->read | r->logs->old, id)) {
+        outcome_progress("  %s %s; its %s can be read, and ends at entry %" PRIu64, name_of(r, id),
+                         state, proc_set_has(r->logs->old, id) ? "old log" : "log",
+                         r->logs->ends[id.v]);
     } else {
         outcome_progress("  %s %s; %s", name_of(r, id), state,
                          proc_set_has(r->logs->empty, id) ? "it has no log" : r->logs->why[id.v]);
@@ -401,6 +445,11 @@ static void tell_loss(const struct rescue *r)
     char text[COUNTS_LEN];
     outcome_progress("%s has the registry up to entry %" PRIu64 " of term %" PRIu64 ": %s.", name,
                      r->content.reached.index, r->content.reached.term, counts(&r->content, text));
+    if (r->from_aside) {
+        outcome_progress("  That is the log of its old copy, from " DISK_LOSS_OLD_LOG ".");
+    } else if (r->from_nothing) {
+        outcome_progress("  It has lost its log, so all other forwards and settings are given up.");
+    }
     PROC_SET_EACH (id, other_members(r)) {
         tell_other(r, id);
     }

@@ -110,7 +110,8 @@ waits_for_pub() {
 
     rehome kill pub sub1 sub2 --no-wait --quiet
     put_back pub sub1 sub2
-    rehome heal --quiet
+    run -0 rehome heal
+    [[ "$output" == *"goes on from the old log of"* && "$output" != *"is gone"* ]]
     healthy
     forwards_to 1041
 }
@@ -127,6 +128,53 @@ waits_for_pub() {
     rehome raft recover sub2 --yes --quiet
     rehome start pub sub1 --quiet
     healthy
+    forwards_to 1041
+}
+
+# The copy of sub2 has a forward. It starts while pub and sub1 are down, and so sets its log aside.
+start_old_sub2_alone() {
+    up --quiet
+    rehome forward 1040 1041 --node sub2 --quiet
+    rehome kill sub2 --how stop --no-wait --quiet
+    copy sub2
+    rehome start sub2 --quiet
+    rehome kill pub sub1 sub2 --no-wait --quiet
+    put_back sub2
+
+    run -0 rehome start sub2 --no-wait
+    [[ "$output" == *"raft.old-copy"* ]]
+}
+
+@test "a backup and a recovery use the log that was set aside" {
+    start_old_sub2_alone
+    rm -r "$procs"/{pub,sub1}
+    rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
+    jq_true '.forwards["1040"] == "1041"' <"$BATS_TEST_TMPDIR/backup"
+
+    run -0 rehome raft recover sub2 --yes
+    [[ "$output" == *"1 forward"*"raft.old-copy"* ]]
+    forwards_to 1041
+}
+
+@test "a stopped cluster is recovered from that log too, even if no new one is in its place" {
+    start_old_sub2_alone
+    rehome down --no-report --quiet
+    rm -r "$procs"/{pub,sub1} "$procs"/sub2/{raft,joined}
+
+    rehome raft recover sub2 --yes --quiet
+    up --no-wait --quiet
+    eventually 30 forwards_to 1041
+}
+
+@test "empty nodes begin no new log while an old one is set aside, and none of them is a survivor" {
+    start_old_sub2_alone
+    rm -r "$procs"/{pub,sub1}
+    run -69 rehome start pub sub1 --no-wait
+    [[ "$output" == *"raft.old-copy"*"rehome raft recover sub2" ]]
+
+    run -65 rehome raft recover pub --yes
+    [[ "$output" == *"sub2 has the log of an old copy"*"rehome raft recover sub2" ]]
+    rehome raft recover sub2 --yes --quiet
     forwards_to 1041
 }
 

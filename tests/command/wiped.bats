@@ -159,7 +159,9 @@ up_with_a_spare() {
     rehome kill sub2 --no-wait --quiet
     wipe pub sub1
     run -0 rehome start pub sub1 --no-wait
-    [[ "$output" == *"waits for sub2"*"rehome start sub2"*"rehome raft recover pub"* ]]
+    [[ "$output" == *"waits for sub2"*"rehome start sub2"*"all forwards and settings"*"rehome raft recover pub"* ]]
+    run -65 rehome raft recover pub --yes
+    [[ "$output" == *"sub2 has its log"*"rehome raft recover sub2" ]]
     run -75 rehome wait 'nodes[0].raft.term > 1' --timeout 2s
     run -1 rehome status
     [[ "$output" == *"waits for sub2"* ]]

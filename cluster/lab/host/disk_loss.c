@@ -21,12 +21,19 @@
 
 #define RELEASED "released" /* beside the witness: disk_loss_release has freed the node */
 #define LOG      "raft"
-#define OLD_LOG  "raft.old-copy"
+#define OLD_LOG  DISK_LOSS_OLD_LOG
 #define JOINED   "joined"
 
 /* NO_LOG: somebody has removed a node's damaged log, and the marker that would stop its start; or
  * the database of a controller side. */
-enum folder { FOLDER_WHOLE, FOLDER_EMPTY, FOLDER_ABSTAINS, FOLDER_NO_LOG, FOLDER_OLD };
+enum folder {
+    FOLDER_WHOLE,
+    FOLDER_EMPTY,
+    FOLDER_ABSTAINS,
+    FOLDER_ASIDE,
+    FOLDER_NO_LOG,
+    FOLDER_OLD
+};
 
 /* What a look at a folder has found. All zero: nothing is wrong, as far as is known. */
 struct look {
@@ -102,7 +109,7 @@ static struct look look_here(const struct cluster *c, const char *name)
     if (is_old(look.count, disk_witness_last_in_folder(c, name), reached)) {
         look.folder = FOLDER_OLD;
     } else if (state_marker_exists(path, WIPED_ABSTAINS_FILE)) {
-        look.folder = FOLDER_ABSTAINS;
+        look.folder = lacks(c, name, OLD_LOG) ? FOLDER_ABSTAINS : FOLDER_ASIDE;
     } else if (lacks_log(c, name)) {
         look.folder = FOLDER_NO_LOG;
     }
@@ -184,7 +191,8 @@ static struct machines_job look_job(const struct cluster *c, struct proc_id id)
     return machines_job(id,
                         "d='%s/%s'\n"
                         "if [ -e \"$d/" STATE_COUNT_FILE "\" ] || [ -e \"$d/" SPINE_FILE "\" ]\n"
-                        "then if [ -e \"$d/" WIPED_ABSTAINS_FILE "\" ]; then echo %d\n"
+                        "then if [ -e \"$d/" WIPED_ABSTAINS_FILE "\" ]\n"
+                        "  then if [ -e \"$d/" OLD_LOG "\" ]; then echo %d; else echo %d; fi\n"
                         "  elif %s && [ ! -e \"$d/" LOG "\" ] && [ ! -e \"$d/" JOINED "\" ] ||\n"
                         "    { %s && [ ! -e \"$d/" LOGGER_FILE "\" ]; }\n"
                         "  then echo %d; else echo %d; fi\n"
@@ -193,7 +201,8 @@ static struct machines_job look_job(const struct cluster *c, struct proc_id id)
                         /* A disk whose server has died hides its files, and cannot be listed. */
                         "elif ls \"$d\" >/dev/null 2>&1 || ! grep -qF \" $d \" /proc/mounts\n"
                         "then echo %d; fi",
-                        l.state, name, FOLDER_ABSTAINS, is_node(c, name) ? "true" : "false",
+                        l.state, name, FOLDER_ASIDE, FOLDER_ABSTAINS,
+                        is_node(c, name) ? "true" : "false",
                         is_controller(c, name) ? "true" : "false", FOLDER_NO_LOG, FOLDER_WHOLE,
                         DISK_WITNESS_TAIL, FOLDER_EMPTY);
 }
@@ -277,6 +286,7 @@ struct disk_loss disk_loss_survey(const struct cluster *c, uint64_t procs)
     PROC_SET_EACH (id, procs) {
         found.lost |= looks[id.v].folder != FOLDER_WHOLE ? proc_set_of(id) : 0;
         found.old |= looks[id.v].folder == FOLDER_OLD ? proc_set_of(id) : 0;
+        found.aside |= looks[id.v].folder == FOLDER_ASIDE ? proc_set_of(id) : 0;
     }
     return found;
 }
@@ -417,6 +427,7 @@ static int mark_if_lost(const struct cluster *c, struct proc_id id, bool release
     switch (folder) {
     case FOLDER_WHOLE:
     case FOLDER_ABSTAINS:
+    case FOLDER_ASIDE:
         return OUTCOME_DONE;
     case FOLDER_NO_LOG:
         return make_abstain(c, id);
@@ -427,6 +438,9 @@ static int mark_if_lost(const struct cluster *c, struct proc_id id, bool release
         outcome_progress("the folder of %s is an old copy, so its disk counts as lost", name);
         marks.old = true;
         marks.sets_log_aside = is_node(c, name) && !released && !may_need_old_log(c, id);
+        if (marks.sets_log_aside) {
+            outcome_progress("its log moves to " OLD_LOG ", where a recovery still finds it");
+        }
         return mark(c, id, folder, marks);
     }
     UNREACHABLE("every state of a folder is handled");
@@ -449,6 +463,31 @@ void disk_loss_mark_old_records(const struct cluster *c)
     }
 }
 
+/* A survivor enters the new era only with a log (raft_era.h). It has none in place if the command
+ * that set the old one aside was killed before the node had started. */
+static int put_log_back(const struct cluster *c, struct proc_id id)
+{
+    const char *name = topology_name(&c->topology, id);
+    struct machines_layout l;
+    if (backend_of(c)->away && machines_layout(c, &l)) {
+        const struct machines_job job =
+            machines_job(id,
+                         "(cd '%s/%s' || exit 0; [ -e " LOG " ] || [ ! -e " OLD_LOG
+                         " ] || mv " OLD_LOG " " LOG ")",
+                         l.state, name);
+        return machines_do(c, job, MACHINES_ASK_MS, "put the old log back", NULL);
+    }
+
+    char log[WORKDIR_PATH_MAX], aside[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, LOG, log, sizeof log);
+    workdir_proc_path(c, name, OLD_LOG, aside, sizeof aside);
+    if (lacks(c, name, LOG) && !lacks(c, name, OLD_LOG) &&
+        whole_file_rename(aside, log) != ERR_OK) {
+        return outcome_errno(OUTCOME_IO, errno, "cannot move %s", aside);
+    }
+    return OUTCOME_DONE;
+}
+
 int disk_loss_prepare(const struct cluster *c, struct proc_id id)
 {
     char path[WORKDIR_PATH_MAX];
@@ -457,6 +496,7 @@ int disk_loss_prepare(const struct cluster *c, struct proc_id id)
     TRY(mark_if_lost(c, id, released));
 
     if (released) {
+        TRY(put_log_back(c, id));
         TRY(disk_loss_let_vote(c, id));
         (void)unlink(path);
     }

@@ -8,6 +8,8 @@
 
 #include "cluster/lab/host/workdir.h"
 
+#define DISK_LOSS_OLD_LOG "raft.old-copy" /* where the log of an old folder is set aside */
+
 /* Call before each start of a process, and before its disk is mounted. */
 MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id);
 /* Call when processes have started, so that a folder from before is known to be old. */
@@ -23,8 +25,9 @@ void disk_loss_mark_old_records(const struct cluster *c);
 void disk_loss_forget(const struct cluster *c, const char *name);
 
 struct disk_loss {
-    uint64_t lost; /* they have lost their disks; a node is back when it has the log again */
-    uint64_t old;  /* those of them that have an old folder, and have not started with it */
+    uint64_t lost;  /* they have lost their disks; a node is back when it has the log again */
+    uint64_t old;   /* those of them that have an old folder, and have not started with it */
+    uint64_t aside; /* those of them whose old log was set aside */
 };
 
 /* The losses among `procs`, as far as their machines answer. */

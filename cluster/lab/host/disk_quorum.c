@@ -4,10 +4,13 @@
 #include "cluster/lab/host/disk_quorum.h"
 
 #include "node/base/design.h"
+#include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
 #include <stdio.h>
+
+#define BLANK_LOG UINT64_C(1) /* the length of a new log: its only entry names the first members */
 
 static struct disk_loss survey(const struct cluster *c)
 {
@@ -29,6 +32,25 @@ static uint64_t longest(const struct cluster_status *s, uint64_t nodes)
     return proc_id_some(best) ? s->procs[best.v - 1].node.last : 0;
 }
 
+/* Whether a node has only the log that an empty one begins with, or the carried state. */
+static bool is_blank(const struct cluster_status *s, struct proc_id id)
+{
+    const struct msg_op_node_status *n = &s->procs[id.v - 1].node;
+    return n->last <= max(n->snapshot, BLANK_LOG);
+}
+
+/* The first node that answers, and whose best log is the one that was set aside. */
+static struct proc_id first_with_log_aside(const struct topology *t, const struct cluster_status *s,
+                                           struct disk_loss loss)
+{
+    PROC_SET_EACH (id, loss.aside & answering(t, s)) {
+        if (is_blank(s, id)) {
+            return id;
+        }
+    }
+    return (struct proc_id){0};
+}
+
 /* -- The decision. -- */
 
 /* The nodes that may know more than those that have answered. One lost voter may have promoted a
@@ -40,7 +62,7 @@ static uint64_t witnesses(const struct topology *t, struct members m, struct dis
     const uint64_t kept = (several ? design_nodes(t) : members) & ~loss.lost;
 
     /* Without a surviving voter, an old log is better than none. */
-    return (m.voters & ~loss.lost) == 0 ? kept | loss.old : kept;
+    return (m.voters & ~loss.lost) == 0 ? kept | loss.old | loss.aside : kept;
 }
 
 struct disk_quorum_plan disk_quorum_plan(const struct topology *t, const struct cluster_status *s,
@@ -57,8 +79,9 @@ struct disk_quorum_plan disk_quorum_plan(const struct topology *t, const struct 
     struct disk_quorum_plan plan = {.awaited = witnesses(t, m, loss) & ~up};
     if (plan.awaited == 0 && survivors == 0) {
         plan.standby = cluster_status_longest_log(s, m.standbys & ~loss.lost);
+        plan.aside = first_with_log_aside(t, s, loss);
     }
-    if (plan.awaited != 0 || proc_id_some(plan.standby)) {
+    if (plan.awaited != 0 || proc_id_some(plan.standby) || proc_id_some(plan.aside)) {
         return plan;
     }
 
@@ -95,9 +118,17 @@ static void tell_cost(const struct topology *t, const struct cluster_status *s, 
     told |= lost;
 
     const uint64_t survivors = s->members.voters & ~lost;
+    const struct proc_id best = cluster_status_longest_log(s, lost);
+    if (survivors == 0 && proc_id_some(best) && !is_blank(s, best)) {
+        outcome_progress(
+            "every voter lost its disk, so the cluster goes on from the old log of %s; "
+            "later writes are lost",
+            topology_name(t, best));
+        return;
+    }
     if (survivors == 0) {
-        outcome_progress("every voter lost its disk, so the log is gone, but for any old copy; a "
-                         "backup brings the forwards and settings back");
+        outcome_progress("every voter lost its disk, so the log is gone; a backup brings the "
+                         "forwards and settings back");
         outcome_advice("next:", "rehome raft restore FILE");
         return;
     }
@@ -142,6 +173,28 @@ int disk_quorum_regain(const struct cluster *c, const struct cluster_status *s)
 
 /* -- Telling the operator. -- */
 
+static void advise_recovery(const struct topology *t, const struct cluster_status *s,
+                            struct disk_loss loss)
+{
+    const uint64_t logs = answering(t, s) & (s->members.voters | s->members.standbys);
+    const uint64_t kept = logs & ~loss.lost;
+    const struct proc_id aside = first_with_log_aside(t, s, loss);
+
+    struct proc_id best = cluster_status_longest_log(s, kept != 0 ? kept : logs);
+    const char *cost = "or, to give those writes up:";
+    if (kept == 0 && proc_id_some(aside)) {
+        best = aside;
+    } else if (longest(s, logs) <= BLANK_LOG) {
+        cost = "or, if no other disk is left, to give all forwards and settings up:";
+    }
+
+    if (proc_id_some(best)) {
+        char next[ADVICE_MAX];
+        snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, best));
+        outcome_advice(cost, next);
+    }
+}
+
 void disk_quorum_explain_wait(const struct cluster *c, const struct cluster_status *s)
 {
     const struct topology *t = &c->topology;
@@ -166,32 +219,33 @@ void disk_quorum_explain_wait(const struct cluster *c, const struct cluster_stat
     snprintf(next, sizeof next, "rehome start %s", topology_name(t, proc_set_first(awaited)));
     outcome_advice("next:", next);
 
-    const uint64_t logs = answering(t, s) & (s->members.voters | s->members.standbys);
-    const uint64_t kept = logs & ~loss.lost;
-    const struct proc_id best = cluster_status_longest_log(s, kept != 0 ? kept : logs);
-    if (proc_id_some(best)) {
-        snprintf(next, sizeof next, "rehome raft recover %s", topology_name(t, best));
-        outcome_advice("or, to give those writes up:", next);
-    }
+    advise_recovery(t, s, loss);
 }
 
 int disk_quorum_check(const struct cluster *c, const struct cluster_status *s)
 {
     const bool led = proc_id_some(s->leader) && s->nodes_up * 2 > s->nodes;
-    if (led || s->members.standbys == 0) {
+    if (led) {
         return OUTCOME_DONE;
     }
 
-    const struct proc_id standby = disk_quorum_plan(&c->topology, s, survey(c)).standby;
-    if (!proc_id_some(standby)) {
+    const struct disk_quorum_plan plan = disk_quorum_plan(&c->topology, s, survey(c));
+    const bool standby = proc_id_some(plan.standby);
+    if (!standby && !proc_id_some(plan.aside)) {
         return OUTCOME_DONE;
     }
 
-    const char *name = topology_name(&c->topology, standby);
+    const char *name = topology_name(&c->topology, standby ? plan.standby : plan.aside);
     char next[ADVICE_MAX];
     snprintf(next, sizeof next, "rehome raft recover %s", name);
+    if (standby) {
+        return outcome_error(OUTCOME_UNREACHABLE, next,
+                             "every voter lost its disk, so none can lead. The standby %s still "
+                             "has the log",
+                             name);
+    }
     return outcome_error(OUTCOME_UNREACHABLE, next,
-                         "every voter lost its disk, so none can lead. The standby %s still has "
-                         "the log",
+                         "every voter lost its disk, so none can lead. %s still has the log of an "
+                         "old copy, in " DISK_LOSS_OLD_LOG,
                          name);
 }

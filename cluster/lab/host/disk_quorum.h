@@ -13,6 +13,7 @@
 struct disk_quorum_plan {
     uint64_t awaited;       /* nodes that must answer first; the rest of the plan is then empty */
     struct proc_id standby; /* it has the last log, and the operator must recover from it */
+    struct proc_id aside;   /* the same, for an old log that was set aside */
     uint64_t released;      /* these vote for any candidate: no other node has a longer log */
     uint64_t trusting;      /* these vote only for the `trusted` */
     uint64_t trusted;
@@ -26,7 +27,7 @@ struct disk_quorum_plan disk_quorum_plan(const struct topology *t, const struct 
 MUST_CHECK int disk_quorum_regain(const struct cluster *c, const struct cluster_status *s);
 /* If a majority runs, but waits for a node that has kept its disk, say so and name the ways out. */
 void disk_quorum_explain_wait(const struct cluster *c, const struct cluster_status *s);
-/* Fail, and name the way out, if only standbys have kept their disks. */
+/* Fail, and name the way out, if only standbys or old copies have a log. */
 int disk_quorum_check(const struct cluster *c, const struct cluster_status *s);
 
 #endif

@@ -1,5 +1,6 @@
 #include "cluster/lab/state/stored_logs.h"
 
+#include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -23,7 +24,7 @@
 struct reading {
     const struct cluster *cluster;
     uint64_t roster;
-    uint64_t accepted;         /* their logs count although they abstain */
+    uint64_t accepted;         /* their logs count although they abstain, and hold nothing */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
     struct stored_logs *logs;
@@ -55,14 +56,20 @@ static int read_carried(struct reading *r)
     return OUTCOME_DONE;
 }
 
-/* Keep the image if it is the most up-to-date so far, by the rule of Raft's elections. The caller
- * deinits what `image` holds afterwards. */
+/* The rule of Raft's elections. */
+static bool is_newer(const struct raft_image *a, const struct raft_image *b)
+{
+    return a->term > b->term || (a->term == b->term && a->index > b->index);
+}
+
+/* Keep the image if it is the most up-to-date so far. The caller deinits what `image` holds
+ * afterwards. */
 static void offer(struct stored_logs *logs, struct raft_image *image)
 {
     const struct raft_image best = logs->newest;
     logs->term = max(logs->term, image->term);
 
-    if (image->term > best.term || (image->term == best.term && image->index > best.index)) {
+    if (is_newer(image, &best)) {
         logs->newest = *image;
         *image = best;
     }
@@ -81,26 +88,41 @@ static enum outcome blame(enum err err, const char *copy, const char *text)
     return OUTCOME_IO;
 }
 
-static int read_log(struct reading *r, struct proc_id id, const char *copy, const char *folder)
+/* The image stays without a snapshot if the folder holds no entry. */
+static int load(const struct reading *r, const char *copy, const char *folder,
+                struct raft_read *ret)
 {
     char text[RAFT_READ_TEXT_LEN];
+    *ret = (struct raft_read){.image.snapshot = NULL};
+    const enum err err = raft_read_folder(folder, &r->cluster->topology, text, ret);
+    if (err == ERR_OK || err == ERR_UNKNOWN) {
+        return OUTCOME_DONE;
+    }
+
+    /* The text begins with the path of the copy, which would mislead. */
+    const size_t skip = min(strlen(copy) + 1, strlen(text));
+    return outcome_error(blame(err, copy, text + skip), NULL, "%s", text + skip);
+}
+
+static void take(struct stored_logs *logs, struct proc_id id, struct raft_read *log)
+{
+    logs->term = max(logs->term, log->current_term);
+    logs->ends[id.v] = log->image.index;
+    offer(logs, &log->image);
+    raft_image_deinit(&log->image);
+}
+
+static int read_log(struct reading *r, struct proc_id id, const char *copy, const char *folder)
+{
     struct raft_read log;
-    const enum err err = raft_read_folder(folder, &r->cluster->topology, text, &log);
-    if (err == ERR_UNKNOWN) {
+    TRY(load(r, copy, folder, &log));
+    if (log.image.snapshot == NULL) {
         r->logs->empty |= proc_set_of(id);
         return OUTCOME_DONE;
     }
-    if (err != ERR_OK) {
-        /* The text begins with the path of the copy, which would mislead. */
-        const size_t skip = min(strlen(copy) + 1, strlen(text));
-        return outcome_error(blame(err, copy, text + skip), NULL, "%s", text + skip);
-    }
 
     r->logs->read |= proc_set_of(id);
-    r->logs->term = max(r->logs->term, log.current_term);
-    r->logs->ends[id.v] = log.image.index;
-    offer(r->logs, &log.image);
-    raft_image_deinit(&log.image);
+    take(r->logs, id, &log);
     return OUTCOME_DONE;
 }
 
@@ -134,8 +156,8 @@ static int read_node(struct reading *r, struct proc_id id)
     }
 
     /* The log of a node that abstains may lack entries that it has acknowledged. */
-    const bool abstains =
-        state_marker_exists(copy, WIPED_ABSTAINS_FILE) && !proc_set_has(r->accepted, id);
+    r->logs->abstaining |= state_marker_exists(copy, WIPED_ABSTAINS_FILE) ? proc_set_of(id) : 0;
+    const bool abstains = proc_set_has(r->logs->abstaining & ~r->accepted, id);
     const bool has_vote = raft_disk_has_vote(folder) && !abstains;
     const struct raft_era_node node = {.topology = &r->cluster->topology,
                                        .self = id,
@@ -170,13 +192,60 @@ static int read_node(struct reading *r, struct proc_id id)
     return read_log(r, id, copy, folder);
 }
 
-static int read_nodes(struct reading *r, uint64_t nodes)
+/* Load a log of a node that abstains, unless the carried state is newer or of another roster. */
+static int load_old(const struct reading *r, const char *copy, const char *name,
+                    struct raft_read *ret)
 {
-    TRY(read_carried(r));
+    char folder[WORKDIR_PATH_MAX + sizeof DISK_LOSS_OLD_LOG];
+    snprintf(folder, sizeof folder, "%s/%s", copy, name);
 
+    struct raft_stamp stamp = {.roster = r->roster};
+    const enum err err = raft_stamp_read(folder, &stamp);
+    const bool fits = (err == ERR_OK || err == ERR_UNKNOWN) && stamp.roster == r->roster;
+    if (!fits || !raft_disk_has_vote(folder)) {
+        return OUTCOME_DONE;
+    }
+    TRY(load(r, copy, folder, ret));
+
+    /* An empty node begins with one entry, or with the carried state. */
+    const struct raft_image first = {.term = max(r->carried.term, UINT64_C(1)),
+                                     .index = max(r->carried.index, UINT64_C(1))};
+    if (!is_newer(&ret->image, &first)) {
+        raft_image_deinit(&ret->image);
+    }
+    return OUTCOME_DONE;
+}
+
+/* Take the better of the log in place and the one that was set aside. */
+static int read_old(struct reading *r, struct proc_id id)
+{
+    static const char *const files[] = {FOLDER "/*", DISK_LOSS_OLD_LOG "/*", NULL};
+    char copy[WORKDIR_PATH_MAX];
+    TRY(state_copy_take(r->cluster, id, files, copy));
+
+    struct raft_read in_place = {.image.snapshot = NULL}, aside = in_place;
+    const int of_aside = load_old(r, copy, DISK_LOSS_OLD_LOG, &aside);
+    const int of_in_place = load_old(r, copy, FOLDER, &in_place);
+    const bool is_aside = is_newer(&aside.image, &in_place.image);
+    struct raft_read *best = is_aside ? &aside : &in_place;
+    if (best->image.snapshot == NULL) {
+        return of_aside != OUTCOME_DONE ? of_aside : of_in_place;
+    }
+
+    r->logs->old |= proc_set_of(id);
+    r->logs->aside |= is_aside ? proc_set_of(id) : 0;
+    take(r->logs, id, best);
+    raft_image_deinit(&in_place.image);
+    raft_image_deinit(&aside.image);
+    return OUTCOME_DONE;
+}
+
+static int read_each(struct reading *r, uint64_t nodes,
+                     int (*read_one)(struct reading *, struct proc_id))
+{
     PROC_SET_EACH (id, nodes) {
         outcome_capture(r->logs->why[id.v], STORED_LOGS_WHY_LEN);
-        const int code = read_node(r, id);
+        const int code = read_one(r, id);
         outcome_capture(NULL, 0);
 
         if (code == OUTCOME_EXISTS) {
@@ -191,6 +260,16 @@ static int read_nodes(struct reading *r, uint64_t nodes)
         }
     }
     return OUTCOME_DONE;
+}
+
+static int read_nodes(struct reading *r, uint64_t nodes)
+{
+    TRY(read_carried(r));
+    TRY(read_each(r, nodes, read_node));
+    if (members_majority(r->logs->newest.members, r->logs->read & ~r->logs->abstaining)) {
+        return OUTCOME_DONE;
+    }
+    return read_each(r, r->logs->abstaining, read_old);
 }
 
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)

@@ -18,6 +18,9 @@ struct stored_logs {
     uint64_t ends[PROCS_MAX + 1]; /* by node that was read: the index of its last entry */
     uint64_t read;                /* the nodes whose log was read */
     uint64_t empty;               /* the nodes that have none, and would start without one */
+    uint64_t abstaining;          /* the nodes that have lost a disk, and not got the log since */
+    uint64_t old;   /* the nodes that abstain, and whose old log was read all the same */
+    uint64_t aside; /* those of `old` whose best log is the one that was set aside */
     char why[PROCS_MAX + 1][STORED_LOGS_WHY_LEN]; /* by node: why it is in neither set */
 
     /* These logs were not read, but may be sound. The rest are damaged or gone. */
@@ -26,10 +29,12 @@ struct stored_logs {
 };
 
 /* Read what each node would start with: its own log, or the carried state if it has not installed
- * that yet. Fails, and prints the error, only if the carried state cannot be read, or if a copy
+ * that yet. If those are no majority, also read the old logs of the nodes that abstain, which may be
+ * the best that are left. Fails, and prints the error, only if the carried state cannot be read, or if a copy
  * cannot be written. */
 MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
-/* The same for some of the nodes. An abstaining node's log counts only if it is `accepted`. */
+/* The same for some of the nodes. One that abstains and has no old log is read only if it is
+ * `accepted`. */
 MUST_CHECK int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
                                      struct stored_logs **ret);
 void stored_logs_free(struct stored_logs **logs);

@@ -117,6 +117,23 @@ TEST_WITH(test_disk_quorum__an_old_log_is_better_than_none, all_down, NULL)
     assert_int_equal(p.trusted, SUB2);
 }
 
+TEST_WITH(test_disk_quorum__no_new_log_begins_while_an_old_one_is_set_aside, all_down, NULL)
+{
+    const struct disk_loss loss = {.lost = ALL, .aside = SUB2};
+    answer_lost(PUB | SUB1, 1);
+    cluster_status_total(&topology, &status);
+    assert_awaits(disk_quorum_plan(&topology, &status, loss), SUB2);
+
+    answer_lost(SUB2, 1);
+    const struct disk_quorum_plan p = disk_quorum_plan(&topology, &status, loss);
+    assert_int_equal(proc_set_of(p.aside), SUB2);
+    assert_int_equal(p.released | p.trusting, 0);
+
+    /* The log in place is the better one, and the other is left from an earlier loss. */
+    answer_lost(SUB2, 10);
+    assert_int_equal(disk_quorum_plan(&topology, &status, loss).released, SUB2);
+}
+
 TEST_WITH(test_disk_quorum__a_recovery_is_advised_only_when_all_standbys_agree, all_down, NULL)
 {
     answer_lost(SUB2, 1);
