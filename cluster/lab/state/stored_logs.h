@@ -29,9 +29,9 @@ struct stored_logs {
 };
 
 /* Read what each node would start with: its own log, or the carried state if it has not installed
- * that yet. If those are no majority, also read the old logs of the nodes that abstain, which may be
- * the best that are left. Fails, and prints the error, only if the carried state cannot be read, or if a copy
- * cannot be written. */
+ * that yet. If those are no majority, also read the old logs of the nodes that abstain, which may
+ * be the best that are left. Fails, and prints the error, only if the carried state cannot be read,
+ * or if a copy cannot be written. */
 MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
 /* The same for some of the nodes. One that abstains and has no old log is read only if it is
  * `accepted`. */
