@@ -316,10 +316,11 @@ void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones
     sim_world_order_fleets(w, &command);
 }
 
-void sim_world_workload(struct sim_world *w, struct workload_plan plan)
+bool sim_world_workload(struct sim_world *w, struct workload_plan plan)
 {
     plan.seed = w->config.seed;
     sim_probe_workload(&w->probe, plan);
+    return w->probe.workload.phase != WORKLOAD_IDLE;
 }
 
 void sim_world_finish(struct sim_world *w)

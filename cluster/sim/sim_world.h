@@ -62,8 +62,8 @@ void sim_world_reach(struct sim_world *w, int64_t at_us);
 int64_t sim_world_now(const struct sim_world *w);
 /* Set the call rates, in thousandths of a call per second. */
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps);
-/* As sim_probe_workload, with the seed of the world. */
-void sim_world_workload(struct sim_world *w, struct workload_plan plan);
+/* As sim_probe_workload, with the seed of the world. Returns whether the workload is at work. */
+bool sim_world_workload(struct sim_world *w, struct workload_plan plan);
 /* Stop the fleets gracefully, so that they log the calls that are still open. */
 void sim_world_finish(struct sim_world *w);
 

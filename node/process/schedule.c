@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#define US_PER_S 1000000
+#define US_PER_S     1000000
+#define KEY_BIT(key) (1u << (key))
 
 void schedule_begin(struct schedule *s, const struct schedule_config *config)
 {
@@ -96,6 +97,16 @@ static struct proc_id draw_node(struct schedule *s, uint64_t nodes)
     return all[rand_below(s->config.rand, n)];
 }
 
+static void share_request(struct schedule *s, struct instant now, uint32_t key, uint64_t request)
+{
+    for (uint64_t i = s->head; i < s->tail; i++) {
+        struct schedule_operation *o = operation_at(s, i);
+        if (o->key == key && o->shared == 0 && instant_reached(now, o->late_at)) {
+            o->shared = request;
+        }
+    }
+}
+
 /* Returns whether a request was sent. */
 static bool try_next_node(struct schedule *s, struct instant now, struct schedule_operation *o,
                           uint64_t nodes)
@@ -112,10 +123,22 @@ static bool try_next_node(struct schedule *s, struct instant now, struct schedul
     o->tried |= proc_set_of(node);
     o->timeout = instant_add(now, s->config.timeout);
     o->awaited = s->config.send(s->config.context, node, o->key);
+    share_request(s, now, o->key, o->awaited);
 
     *find_slot(s, now, node, o->number) = (struct schedule_request){
         o->awaited, o->number, o->key, instant_add(now, s->config.lost_after)};
     return true;
+}
+
+static bool awaits_answer(struct schedule *s, uint32_t key)
+{
+    for (uint64_t i = s->head; i < s->tail; i++) {
+        const struct schedule_operation *o = operation_at(s, i);
+        if (!o->done && o->key == key && o->awaited != 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void schedule_add(struct schedule *s, struct instant now, struct schedule_operation operation,
@@ -126,21 +149,32 @@ void schedule_add(struct schedule *s, struct instant now, struct schedule_operat
         drop_done(s);
     }
 
+    const bool queues = s->config.sparing && awaits_answer(s, operation.key);
     struct schedule_operation *o = operation_at(s, s->tail++);
     *o = operation;
+    o->late_at = queues ? now : instant_add(now, s->config.timeout);
     s->due.us += US_PER_S / s->config.rate;
-    (void)try_next_node(s, now, o, nodes);
+
+    if (!queues) {
+        (void)try_next_node(s, now, o, nodes);
+    }
 }
 
 static void retry_some(struct schedule *s, struct instant now, uint64_t nodes, bool timed_out)
 {
     uint64_t room = with_room(s, now, nodes, 0);
+    uint32_t keys = 0; /* of the older operations, a bit each */
+
     for (uint64_t i = s->head; i < s->tail && room != 0; i++) {
         struct schedule_operation *o = operation_at(s, i);
+        if (o->done || ((keys & KEY_BIT(o->key)) != 0 && instant_reached(now, o->late_at))) {
+            continue;
+        }
+        keys |= KEY_BIT(o->key);
+
         const bool is_due =
             timed_out ? o->awaited != 0 && instant_reached(now, o->timeout) : o->awaited == 0;
-
-        if (!o->done && is_due && try_next_node(s, now, o, room)) {
+        if (is_due && try_next_node(s, now, o, room)) {
             room = with_room(s, now, room, 0);
         }
     }
@@ -182,25 +216,33 @@ struct schedule_request schedule_take(struct schedule *s, struct proc_id node, u
     return (struct schedule_request){.number = 0};
 }
 
-bool schedule_succeed(struct schedule *s, const struct schedule_request *r)
+static void finish(struct schedule *s, struct schedule_operation *o, uint64_t request)
 {
-    struct schedule_operation *o = find_open(s, r->operation);
-    if (o == NULL) {
-        return false;
-    }
-
     /* Nobody waits for its other requests any more. A hung node thus still gets its share. */
     PROC_SET_EACH (node, o->nodes) {
         for (uint32_t i = 0; i < SCHEDULE_REQUESTS_MAX; i++) {
-            if (s->requests[node.v][i].operation == r->operation) {
+            if (s->requests[node.v][i].operation == o->number) {
                 s->requests[node.v][i].until.us = 0;
             }
         }
     }
 
     o->done = true;
+    s->config.done(s->config.context, o->number, request);
+}
+
+void schedule_succeed(struct schedule *s, const struct schedule_request *r)
+{
+    for (uint64_t i = s->head; i < s->tail; i++) {
+        struct schedule_operation *o = operation_at(s, i);
+
+        /* A request from before the operation was late may be older than the operation itself. */
+        const bool shares = o->key == r->key && o->shared != 0 && r->number >= o->shared;
+        if (!o->done && (o->number == r->operation || shares)) {
+            finish(s, o, r->number);
+        }
+    }
     drop_done(s);
-    return true;
 }
 
 void schedule_fail(struct schedule *s, const struct schedule_request *r)

@@ -3,7 +3,12 @@
  * Operations are due at an even rate. As in wrk2, that rate never waits for an answer. Each goes to
  * a random node. After a refusal or a timeout it goes to another one, and so on until one of its
  * requests succeeds, which may be an early one that is answered late. Once all nodes were tried,
- * the next round begins a timeout after the last request. */
+ * the next round begins a timeout after the last request.
+ *
+ * An operation is late once it has waited for a timeout. Late operations share their retries: each
+ * request of their key is a retry of them all, and only the oldest has requests made for it. So the
+ * 2,000 writes of an outage of 40 s end with one request for each key, and not with a flood that
+ * the cluster would still work off during the next steps. */
 #ifndef NODE_PROCESS_SCHEDULE_H
 #define NODE_PROCESS_SCHEDULE_H
 
@@ -15,13 +20,14 @@
 
 struct schedule_operation {
     uint64_t number; /* ascending */
-    uint32_t key;
-    uint64_t nodes; /* that can serve it, as a proc_set */
+    uint32_t key;    /* below 32 */
+    uint64_t nodes;  /* that can serve it, as a proc_set */
 
     /* The remaining fields are private. */
     uint64_t tried;   /* in this round */
     uint64_t awaited; /* its last request; 0: that has failed, or there is none */
-    struct instant timeout;
+    uint64_t shared;  /* the first request of its key since it is late; 0: there is none yet */
+    struct instant timeout, late_at;
     bool done;
 };
 
@@ -37,10 +43,13 @@ struct schedule_config {
     struct instant first;
     struct duration timeout;
     struct duration lost_after; /* an unanswered request keeps its slot for so long */
+    bool sparing;               /* an operation is late at once if its key awaits an answer */
     struct rand_state *rand;
     void *context;
-    /* Send a request for the operation, and return its number. */
+    /* Send a request for the operation, and return its number. The numbers ascend. */
     uint64_t (*send)(void *context, struct proc_id node, uint32_t key);
+    /* That request has ended the operation. */
+    void (*done)(void *context, uint64_t operation, uint64_t request);
 };
 
 struct schedule {
@@ -68,8 +77,8 @@ struct instant schedule_deadline(const struct schedule *s, struct instant now);
 
 /* Remove the request from those that are unanswered. Its `number` is 0 if it is not among them. */
 struct schedule_request schedule_take(struct schedule *s, struct proc_id node, uint64_t number);
-/* A request that was taken has succeeded. Returns whether that ends its operation. */
-bool schedule_succeed(struct schedule *s, const struct schedule_request *r);
+/* A request that was taken has succeeded. That ends the operations that it was a try of. */
+void schedule_succeed(struct schedule *s, const struct schedule_request *r);
 /* A request that was taken has failed. */
 void schedule_fail(struct schedule *s, const struct schedule_request *r);
 /* The connection to the node has closed, so all its requests have failed. */

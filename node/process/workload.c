@@ -214,6 +214,14 @@ static uint64_t send_scheduled_read(void *workload, struct proc_id node, uint32_
     return w->number;
 }
 
+static void trace_done(void *workload, uint64_t operation, uint64_t request)
+{
+    const struct workload *w = workload;
+    world_trace(w->world, &(struct event){.kind = EVENT_OPERATION_DONE,
+                                          .value = (int64_t)operation,
+                                          .value2 = (int64_t)request});
+}
+
 /* The timers of Raft are left out, so that a sweep over them keeps one client. */
 static struct duration usual_timeout(const struct topology *t)
 {
@@ -230,9 +238,11 @@ static void begin_schedule(struct workload *w, struct instant now, struct schedu
         .first = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS)),
         .timeout = w->plan.timeout.us > 0 ? w->plan.timeout : usual_timeout(w->topology),
         .lost_after = w->topology->timers.live_bound,
+        .sparing = w->plan.sparing && s == &w->writes,
         .rand = &w->rand,
         .context = w,
-        .send = s == &w->writes ? send_scheduled_write : send_scheduled_read};
+        .send = s == &w->writes ? send_scheduled_write : send_scheduled_read,
+        .done = trace_done};
 
     /* The random start keeps the schedule out of step with the faults. */
     if (rate > 0) {
@@ -293,6 +303,22 @@ static bool has_open_operations(const struct workload *w)
 
 /* -- Answers. -- */
 
+/* Whether a write that was just acknowledged is read through every node. */
+static bool takes_reads(struct workload *w, struct instant now, bool was_written)
+{
+    if (w->phase != WORKLOAD_WRITING || !w->plan.even || !was_written) {
+        return true;
+    }
+    if ((w->plan.reads > 0 && may_write_forwards(w)) || !instant_reached(now, w->spares_until)) {
+        return false;
+    }
+
+    if (w->plan.sparing) {
+        w->spares_until.us = now.us + US_PER_S;
+    }
+    return true;
+}
+
 static void on_write(struct workload *w, struct instant now, struct proc_id node,
                      const struct workload_request *r, const struct msg_op_done *m)
 {
@@ -312,9 +338,7 @@ static void on_write(struct workload *w, struct instant now, struct proc_id node
         w->dirty &= ~KEY_BIT(r->key);
     }
 
-    const bool is_read_on_schedule = w->phase == WORKLOAD_WRITING && w->plan.even &&
-                                     w->plan.reads > 0 && was_written && may_write_forwards(w);
-    if (!is_read_on_schedule) {
+    if (takes_reads(w, now, was_written)) {
         read_everywhere(w, now, r->key);
     }
 }
@@ -358,10 +382,8 @@ static bool on_scheduled(struct workload *w, struct instant now, struct proc_id 
 
     if (m->reason != REASON_NONE) {
         schedule_fail(s, &taken);
-    } else if (schedule_succeed(s, &taken)) {
-        world_trace(w->world, &(struct event){.kind = EVENT_OPERATION_DONE,
-                                              .value = (int64_t)taken.operation,
-                                              .value2 = (int64_t)taken.number});
+    } else {
+        schedule_succeed(s, &taken);
     }
     retry(w, now);
     return true;
@@ -534,7 +556,7 @@ static void write_and_read(struct workload *w, struct instant now)
     if (instant_reached(now, w->reads.due)) {
         add_due(w, now, &w->reads);
     }
-    if (writes && w->plan.reads == 0) {
+    if (writes && w->plan.reads == 0 && !w->plan.sparing) {
         read_somewhere(w, now);
     }
 

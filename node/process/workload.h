@@ -9,7 +9,8 @@
  *
  * Writes come in random bursts without retries, which find more bugs, or on a schedule
  * (schedule.h), which measures what a client waits. Reads may have a schedule too. It then replaces
- * the reads after each scheduled write, whose barriers would change what it measures.
+ * the reads after each scheduled write, whose barriers would change what it measures. A sparing
+ * client reads back only one scheduled write a second, and lets those of one key queue.
  *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
@@ -34,6 +35,7 @@ struct workload_plan {
     uint64_t seed;
     bool even;               /* the writes have a schedule */
     bool local;              /* the kind of the scheduled reads */
+    bool sparing;            /* the log is too slow for the scheduled writes and their reads */
     struct duration timeout; /* of the schedules; 0: that of the profile */
     struct duration at_most; /* how long it writes; 0: until it is ended */
 };
@@ -62,12 +64,13 @@ struct workload {
     struct workload_plan plan;
     struct instant next, phase_until;
     struct instant burst_at;
-    bool ending;      /* WRITING waits only for the open operations of the schedules */
-    uint64_t number;  /* of the last request */
-    uint64_t unheard; /* the nodes that have answered no read yet, as a proc_set */
-    uint32_t written; /* the keys with an acknowledged write, a bit each */
-    uint32_t dirty;   /* the keys that may have a content */
-    uint32_t filled;  /* the keys whose last request gave them a content */
+    struct instant spares_until; /* no scheduled write is read back before then */
+    bool ending;                 /* WRITING waits only for the open operations of the schedules */
+    uint64_t number;             /* of the last request */
+    uint64_t unheard;            /* the nodes that have answered no read yet, as a proc_set */
+    uint32_t written;            /* the keys with an acknowledged write, a bit each */
+    uint32_t dirty;              /* the keys that may have a content */
+    uint32_t filled;             /* the keys whose last request gave them a content */
     struct workload_node nodes[PROCS_MAX + 1];
     struct schedule writes, reads;
 };

@@ -93,6 +93,32 @@ logs_are_refused() {
     jq_true '.checks[] | select(.id == "REG-3") | .verdict == "pass" and .cases.excused == 0' <verdict.json
 }
 
+@test "client: the writes of a long outage end with a few requests, and take no time from the step settled" {
+    cat >mine.yaml <<'END'
+name: mine
+title: The quorum is lost under writes, on a WAN
+topology: lesson-three
+writes: 50
+link_latency: 30ms
+faults: [{at: 0s, for: 1s, fault: crash, target: S3}]
+when:
+  - {step: faults, within: 5s, text: a node restarts}
+  - {step: break, target: S1}
+  - {step: break, target: S2}
+then: [{step: look_on, within: 40s, text: the writer waits}]
+finally:
+  - {step: heal}
+  - {step: quorum, within: 10s, text: there is a leader}
+  - {step: settled, within: 2s, text: all nodes hold the same state}
+  - {step: look_on, within: 15s, text: the cluster is calm}
+END
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --json --quiet >verdict.json
+    jq_true '.verdict == "pass" and (.replication | .write_max_us > 40000000 and .write_max_us < 42000000)' <verdict.json
+
+    "$REHOME" events --run run --kind operation_done --json >done.json
+    jq_true '[.events[] | select(.at_us > 30000000)] | length > 1900 and (map(.request) | unique | length) < 50' <done.json
+}
+
 @test "client: local reads at a node that is cut off are stale, and the report shows the first one" {
     scenario 'fault: partition, sides: "S2 / S1,S3"' 1s 'read: local'
     "$REHOME" scenario run ./mine.yaml --backend sim --report run --json --quiet >verdict.json

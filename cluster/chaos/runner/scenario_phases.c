@@ -147,6 +147,11 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             scenario_workload_end(&p->state);
         }
 
+        /* The client's last writes change the registry, so their time is not the step's. */
+        if (steps[i].step == SCENARIO_SETTLED && !scenario_file_is_random(p->state.scenario)) {
+            scenario_workload_await(&p->state);
+        }
+
         int code = run_step(p, &steps[i]);
         if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;

@@ -459,7 +459,7 @@ static int play(struct run *r)
 
     /* The workload uses the links of the lookups. */
     const struct scenario *s = r->options->scenario;
-    set_lookups(r, max(scenario_lookups(s), min(scenario_writes(s), 1u)));
+    set_lookups(r, max(scenario_lookups(s), min(scenario_writes(s) + s->reads, 1u)));
 
     const int code = run_phases(r);
     if (code == OUTCOME_INTERRUPTED) {

@@ -10,10 +10,11 @@
 
 #include <stdio.h>
 
-#define ORDER_MS      1000
-#define ORDER_TRIES   3 /* a session that breaks loses the order */
-#define POLL_MS       50
-#define RESTART_STEPS 7 /* a step `restart` plays so many steps for each process */
+#define ORDER_MS         1000
+#define ORDER_TRIES      3 /* a session that breaks loses the order */
+#define POLL_MS          50
+#define WRITES_PER_BATCH 10
+#define RESTART_STEPS    7 /* a step `restart` plays so many steps for each process */
 
 static bool has_workload(const struct scenario_step_state *st)
 {
@@ -46,12 +47,20 @@ static uint32_t at_most_s(const struct scenario *s, const struct topology *t)
     return (uint32_t)min(us / 1000000 + 1, (int64_t)UINT32_MAX);
 }
 
+/* A write and its reads are five entries on three nodes. With `raft_batch: 1`, as in a lesson, a
+ * follower takes 50 entries a second, so from ten writes a second on it would never catch up. */
+static bool outruns_log(const struct scenario *s)
+{
+    return s->raft_batch > 0 && s->writes / WRITES_PER_BATCH >= s->raft_batch;
+}
+
 static struct workload_plan plan_of(const struct scenario *s)
 {
     return (struct workload_plan){.rate = scenario_writes(s),
                                   .reads = s->reads,
                                   .even = !scenario_file_is_random(s),
                                   .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
+                                  .sparing = outruns_log(s),
                                   .timeout = {max(scenario_entries_us(s->client_timeout), 0)}};
 }
 
@@ -59,8 +68,7 @@ static struct workload_plan plan_of(const struct scenario *s)
 static bool order(const struct scenario_step_state *st, struct workload_plan plan)
 {
     if (st->ops->world != NULL) {
-        sim_world_workload(st->ops->world, plan);
-        return plan.rate + plan.reads > 0;
+        return sim_world_workload(st->ops->world, plan);
     }
 
     const struct topology *t = &st->cluster->topology;

@@ -14,7 +14,7 @@ void scenario_workload_begin(struct scenario_step_state *st);
 void scenario_workload_lead_in(struct scenario_step_state *st);
 /* Stop the writes. The keys are read back and deleted in the background. */
 void scenario_workload_end(struct scenario_step_state *st);
-/* The same on real processes, but wait until that is over. */
+/* The same, but wait until that is over. */
 void scenario_workload_await(const struct scenario_step_state *st);
 
 #endif

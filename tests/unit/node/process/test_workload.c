@@ -261,21 +261,54 @@ TEST(test_workload__a_silent_node_is_still_chosen_and_a_closed_one_is_not)
     assert_int_equal(done_n, due_n);
 }
 
-TEST(test_workload__refused_writes_are_tried_once_a_timeout_at_each_node_also_after_the_end)
+/* With 100 writes, each key has some. */
+TEST(test_workload__refused_keys_are_tried_once_a_timeout_at_each_node_also_after_the_end)
 {
     begin_as(true);
     pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
     refusal = REASON_NO_QUORUM;
-    pass_ms(1000, 0);
+    pass_ms(10000, 0);
     workload_end(&workload, now);
 
     pass_ms(2000, 0);
-    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), due_n * NODES * 4);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), (WORKLOAD_RANKS - 1) * NODES * 4);
 
     refusal = REASON_NONE;
     pass_ms(1000, 0);
-    assert_int_equal(done_n, 10);
+    assert_int_equal(done_n, 100);
     assert_int_equal(workload.phase, WORKLOAD_IDLE);
+
+    /* One retry for each key, and the deletions. */
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), WORKLOAD_RANKS - 1 + WORKLOAD_RANKS);
+}
+
+TEST(test_workload__a_late_answer_ends_no_write_that_was_due_after_its_request)
+{
+    begin_as(true);
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    workload_link(&workload, (struct proc_id){1}, false);
+    workload_link(&workload, (struct proc_id){3}, false);
+    pass_ms(101, 2);
+    assert_int_equal(count(OP_VERB_FORWARD, 2, ""), 1);
+    const struct msg_op_done first = {.id = sent[0].command.id};
+
+    pass_ms(5000, 2);
+    workload_answer(&workload, now, (struct proc_id){2}, &first);
+    assert_int_equal(done_n, 1);
+}
+
+TEST(test_workload__a_sparing_client_reads_back_one_write_a_second_and_queues_those_of_a_key)
+{
+    begin_with((struct workload_plan){.rate = 50, .even = true, .sparing = true});
+    pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
+    pass_ms(9500, 0);
+    assert_int_equal(count(OP_VERB_READ, 0, ""), 10 * NODES);
+    assert_int_equal(done_n, due_n);
+
+    workload_link(&workload, (struct proc_id){1}, false);
+    workload_link(&workload, (struct proc_id){3}, false);
+    pass_ms(450, 2);
+    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), WORKLOAD_RANKS - 1);
 }
 
 TEST(test_workload__scheduled_reads_are_the_only_ones)
