@@ -561,7 +561,8 @@ const struct options_spec command_forward_spec = {
                 "rehome forward 1005 --node sub2 --read linearizable",
     .args_doc = "[NUMBER [TO|off]]",
     .doc =
-        "Sends the calls of a number to another. Any node accepts this write, because it is "
+        "Sends the calls of a number to another, except those that the contact centre routes to "
+        "the agent at that number. Any node accepts this write, because it is "
         "user data. Without TO, it reads the forward of that number, or all. A local read may be "
         "out of date; a linearizable one is not, but needs a quorum.",
     .rows = {{"node", 0, "N", "write or read at this node (default: the leader)", NULL,

@@ -14,9 +14,13 @@ static const struct agent *agent_of(struct fleet *f, const struct msg *msg)
                : NULL;
 }
 
-static bool pauses(const struct agent *agent)
+/* How long the agent must stay NOT_READY, because a routed call was not taken; else 0. */
+static int64_t pause_us_of(const struct audit *a, const struct agent *agent)
 {
-    return agent->state == AGENT_STATE_NOT_READY && agent->reason_code == RONA_CODE;
+    if (agent->state != AGENT_STATE_NOT_READY) {
+        return 0;
+    }
+    return rona_pause_after(a->topology, agent->device, agent->reason_code).us;
 }
 
 /* -- Messages of a server. -- */
@@ -72,8 +76,8 @@ static void check_state(struct audit *a, const struct fleet *f, const struct age
             "a wrap-up takes a wrong time");
     }
 
-    if (pauses(agent) && was->state != m->state) {
-        const int64_t pause_us = rona_pause(a->topology, agent->device).us;
+    const int64_t pause_us = pause_us_of(a, agent);
+    if (pause_us > 0 && was->state != m->state) {
         audit_rule_always(c, agent->desktop_at.us >= f->now.us + pause_us,
                           "an agent who took no call goes ready at once");
     }
@@ -219,7 +223,7 @@ static void look_at_server(struct audit *a, struct audit_case c, const struct ag
                         !audit_voice_is_set(agent->login_at),
                     "a desktop retries against the policy");
 
-    const bool will_return = pauses(agent) && audit_voice_is_set(agent->desktop_at) &&
+    const bool will_return = pause_us_of(a, agent) > 0 && audit_voice_is_set(agent->desktop_at) &&
                              !audit_voice_is_overdue(a, c.proc, agent->desktop_at);
     const bool should_work = agent->goal == AGENT_GOAL_WORK && agent->in_service;
     const bool has_timer = will_return || audit_voice_is_set(agent->login_at);

@@ -271,7 +271,7 @@ static void check_result(const struct change *x, const struct msg_cti_result *m)
         x->was->agent.before == AGENT_STATE_READY) {
         uint32_t code = 0;
         if (m->reason == REASON_BUSY) {
-            code = OPC_REASON_BUSY;
+            code = RONA_BUSY_CODE;
         } else if (m->reason == REASON_UNREGISTERED) {
             code = RONA_CODE;
         }

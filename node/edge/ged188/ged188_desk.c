@@ -20,9 +20,11 @@ struct duration ged188_desk_pause(const struct ged188_picture *p, struct rand_st
 {
     const struct topology_traffic *traffic = &p->topology->traffic;
     const struct ged188_seat *s = &p->seats[0];
+    const struct duration pause =
+        rona_pause_after(p->topology, p->topology->agents[p->first].phone, s->code);
 
-    if (s->calls_n == 0 && s->state == GED188_AGENT_NOT_READY && s->code == RONA_CODE) {
-        return rona_pause(p->topology, p->topology->agents[p->first].phone);
+    if (s->calls_n == 0 && s->state == GED188_AGENT_NOT_READY && pause.us > 0) {
+        return pause;
     }
     if (s->calls_n == 0) {
         return about(wraps_up(s) ? traffic->wrapup_mean : duration_ms(CLICK_MS), rand);

@@ -147,6 +147,8 @@ static bool logs_in_at_once(const struct agent *a)
 /* Schedule the agent's next request, based on the state that the PG has just reported. */
 static void plan_next_request(struct agent *a, struct agent_env *env, struct instant now)
 {
+    const struct duration pause = rona_pause_after(env->topology, a->device, a->reason_code);
+
     a->desktop_at = INSTANT_NEVER;
     switch (a->state) {
     case AGENT_STATE_LOGGED_OFF:
@@ -156,8 +158,8 @@ static void plan_next_request(struct agent *a, struct agent_env *env, struct ins
         return;
     case AGENT_STATE_LOGGED_ON:
     case AGENT_STATE_NOT_READY:
-        if (a->goal == AGENT_GOAL_WORK && a->reason_code == RONA_CODE) {
-            a->desktop_at = instant_add(now, rona_pause(env->topology, a->device));
+        if (a->goal == AGENT_GOAL_WORK && pause.us > 0) {
+            a->desktop_at = instant_add(now, pause);
         } else if (a->goal == AGENT_GOAL_WORK) {
             a->desktop_at = soon(a, now, 0, CTI_CLIENT_OPEN_AGAIN_MIN_MS);
         }

@@ -18,14 +18,14 @@ const char *dialplan_recovery(const struct callmanager *cm, const char *number)
     return to != NULL && to[0] != '\0' ? to : NULL;
 }
 
-enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
-                             struct dialplan_target *ret_target)
+static enum reason resolve(const struct callmanager *cm, const char *number, bool dialled,
+                           struct dialplan_target *ret_target)
 {
     struct dialplan_target t = {.kind = DEVICE_KIND_NONE};
     snprintf(t.number, sizeof t.number, "%s", number);
 
     for (uint32_t hop = 0; hop <= DIALPLAN_HOPS_MAX; hop++) {
-        const char *to = registry_forward(cm->registry, t.number);
+        const char *to = dialled || hop > 0 ? registry_forward(cm->registry, t.number) : NULL;
         if (to == NULL || to[0] == '\0') {
             t.device = topology_number(cm->topology, t.number);
             if (!device_id_some(t.device)) {
@@ -51,4 +51,16 @@ enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
         memcpy(t.number, next, sizeof t.number);
     }
     return REASON_BUSY;
+}
+
+enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
+                             struct dialplan_target *ret_target)
+{
+    return resolve(cm, number, true, ret_target);
+}
+
+enum reason dialplan_locate(const struct callmanager *cm, const char *number,
+                            struct dialplan_target *ret_target)
+{
+    return resolve(cm, number, false, ret_target);
 }

@@ -22,6 +22,10 @@ struct dialplan_target {
  * Returns     NONE, UNKNOWN_NUMBER, UNREGISTERED, BUSY (a forwarding loop) */
 enum reason dialplan_resolve(const struct callmanager *cm, const char *number,
                              struct dialplan_target *ret_target);
+/* As dialplan_resolve, but the forward of `number` itself is ignored. A recovery number counts as
+ * dialled, so its forward is followed. */
+enum reason dialplan_locate(const struct callmanager *cm, const char *number,
+                            struct dialplan_target *ret_target);
 /* The number that takes a route point's calls when nothing routes them, or NULL. */
 const char *dialplan_recovery(const struct callmanager *cm, const char *number);
 

@@ -223,27 +223,25 @@ static void trace_forwards(struct callmanager *cm, const struct call *call, cons
     }
 }
 
-enum reason route_begin(struct callmanager *cm, struct call *call, const char *number)
+/* Go on with what the dial plan said: `reason`, and with it the target `t`. */
+static enum reason send_to(struct callmanager *cm, struct call *call, enum reason reason,
+                           const struct dialplan_target *t)
 {
     ASSERT(call->parties_n >= 1);
-    trace_forwards(cm, call, number);
-
-    struct dialplan_target t;
-    enum reason reason = dialplan_resolve(cm, number, &t);
     if (reason == REASON_UNREGISTERED) {
-        return await_owner(cm, call, &t);
+        return await_owner(cm, call, t);
     }
     if (reason != REASON_NONE) {
         return reason;
     }
-    if (t.kind == DEVICE_KIND_GATEWAY) {
+    if (t->kind == DEVICE_KIND_GATEWAY) {
         return REASON_UNKNOWN_NUMBER;
     }
 
     struct party *target = NULL;
-    reason = offer(cm, call, &t, &target);
+    reason = offer(cm, call, t, &target);
     if (reason == REASON_THROTTLED) {
-        return retry_later(cm, call, t.number);
+        return retry_later(cm, call, t->number);
     }
     if (reason != REASON_NONE) {
         return reason;
@@ -264,6 +262,27 @@ enum reason route_begin(struct callmanager *cm, struct call *call, const char *n
     return REASON_NONE;
 }
 
+enum reason route_begin(struct callmanager *cm, struct call *call, const char *number)
+{
+    trace_forwards(cm, call, number);
+
+    struct dialplan_target t;
+    const enum reason reason = dialplan_resolve(cm, number, &t);
+    return send_to(cm, call, reason, &t);
+}
+
+/* As route_begin, for a number that nobody has just dialled, whose forward therefore does not
+ * apply: the phone that a ROUTE names, or the target of an offer that is repeated.
+ *
+ * For example, the PG has reserved the agent at 1005, and 1005 is forwarded to 1050. If the call
+ * rang there, the PG would wait for it in vain, and record it as never arrived. */
+static enum reason deliver(struct callmanager *cm, struct call *call, const char *number)
+{
+    struct dialplan_target t;
+    const enum reason reason = dialplan_locate(cm, number, &t);
+    return send_to(cm, call, reason, &t);
+}
+
 enum reason route_key(struct callmanager *cm, struct call *call, struct party *p,
                       const char *number)
 {
@@ -279,7 +298,7 @@ enum reason route_key(struct callmanager *cm, struct call *call, struct party *p
         return REASON_NONE;
     }
 
-    enum reason reason = route_begin(cm, call, number);
+    enum reason reason = deliver(cm, call, number);
     if (reason != REASON_NONE) {
         /* The call stays at the route point. The requester gets the reason, and a full route
          * timeout to choose another target. */
@@ -358,7 +377,7 @@ static void offer_point(struct callmanager *cm, struct call *call)
     memcpy(number, party_at(cm, call->parties[0])->number, sizeof number);
     call->again[0] = '\0';
 
-    enum reason reason = route_begin(cm, call, number);
+    enum reason reason = deliver(cm, call, number);
     if (reason == REASON_UNREGISTERED) {
         call_arm(cm, call, cm->topology->timers.route_timeout);
     } else if (reason != REASON_NONE) {
@@ -465,7 +484,7 @@ void route_expire(struct callmanager *cm, struct call *call)
         char number[NUMBER_LEN];
         memcpy(number, call->again, sizeof number);
         call->again[0] = '\0';
-        enum reason reason = route_begin(cm, call, number);
+        enum reason reason = deliver(cm, call, number);
         if (reason != REASON_NONE) {
             offer_failed(cm, call, reason);
         }

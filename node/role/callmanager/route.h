@@ -22,13 +22,14 @@
 /* How long an offer waits for another node: as long as a mesh session may be silent. */
 struct duration route_offer_timeout(const struct topology_timers *timers);
 
-/* Find the number and ring there (or wait at a route point); the first party becomes RINGBACK or
- * QUEUED, at once or when the phone rings. On failure it returns the reason, and only the deadline
- * may have changed. */
+/* Follow the number's forwards, and ring there (or wait at a route point); the first party becomes
+ * RINGBACK or QUEUED, at once or when the phone rings. On failure it returns the reason, and only
+ * the deadline may have changed. */
 enum reason route_begin(struct callmanager *cm, struct call *call, const char *number);
-/* Handle KEY_ROUTE on the leg of a route point. An empty number queues the caller without a time
- * limit. If NONE is returned and `call->routing` is set, the result is still pending; it goes to
- * the requester given to route_answer_to. */
+/* Handle KEY_ROUTE on the leg of a route point. The phone of that number rings even if it is
+ * forwarded. An empty number queues the caller without a time limit. If NONE is returned and
+ * `call->routing` is set, the result is still pending; it goes to the requester given to
+ * route_answer_to. */
 enum reason route_key(struct callmanager *cm, struct call *call, struct party *p,
                       const char *number);
 /* Record the requester of the pending ROUTE. */

@@ -30,7 +30,6 @@
 #define OPC_DATA_KEEP_US    INT64_C(600000000) /* how long variables outlive their call */
 #define OPC_KEY_BITS        20
 #define OPC_KEY_MASK        ((UINT64_C(1) << OPC_KEY_BITS) - 1)
-#define OPC_REASON_BUSY     50005u /* Not Ready: busy on another line */
 #define OPC_REASON_MISSED   50010u /* Not Ready: routed calls in a row did not arrive */
 #define OPC_MISSED_MAX      2      /* the limit for OPC_REASON_MISSED */
 

@@ -183,7 +183,7 @@ static void pass_over(struct opc *o, struct opc_call *call, enum reason reason)
     opc_route_release(o, call);
 
     if (reason == REASON_BUSY && a->state == AGENT_STATE_READY) {
-        opc_agent_set(o, a, AGENT_STATE_NOT_READY, OPC_REASON_BUSY);
+        opc_agent_set(o, a, AGENT_STATE_NOT_READY, RONA_BUSY_CODE);
     } else if (reason == REASON_UNREGISTERED && a->state == AGENT_STATE_READY) {
         opc_agent_set(o, a, AGENT_STATE_NOT_READY, RONA_CODE);
     }

@@ -116,10 +116,25 @@ def abandoned_ringing(s: Site) -> None:
 
 
 def aborted(s: Site) -> None:
-    """A call is routed to an agent whose phone is forwarded to a busy one."""
-    rehome("forward", "1001", "2001")
+    """A call is routed to an agent who has logged in while the phone was ringing."""
+    s.set_state("1001", "LOGOUT")
+    rehome("phone", "1002", "dial", "1001")
+    s.step("1002 dials 1001.", "DELIVERED")
+    s.set_state("1001", "LOGIN")
     s.dial("800", "QUEUED")
-    s.ready("1001", "state=NOT_READY")
+    s.lines.clear()
+
+    s.ready("1001", "AGENT_PRE_CALL")
+    s.hang_up("END_CALL call=2")
+    rehome("phone", "1002", "hangup")
+    s.step("1002 hangs up.", "AGENT_PRE_CALL_ABORT")
+
+
+def forwarded(s: Site) -> None:
+    """The phone 1001 is forwarded to 1002. A routed call rings at 1001 all the same."""
+    rehome("forward", "1001", "1002")
+    s.dial("800", "QUEUED")
+    s.ready("1001")
     s.hang_up()
     rehome("forward", "1001", "off")
 
@@ -232,8 +247,8 @@ def conference_in_one_step(s: Site) -> None:
     s.hang_up()
 
 
-KINDS = (routed, abandoned, abandoned_ringing, aborted, refused, unanswered, direct, outbound, inside, failed, held, consultation,
-         transfer, transfer_in_one_step, conference, conference_in_one_step)
+KINDS = (routed, abandoned, abandoned_ringing, aborted, forwarded, refused, unanswered, direct, outbound, inside, failed, held,
+         consultation, transfer, transfer_in_one_step, conference, conference_in_one_step)
 
 
 def main(address: str, folder: str) -> None:

@@ -56,6 +56,13 @@ bool dial_is_served(const struct history *h, const struct dial *dial)
     return dial->ring != NULL && topology_agent_by_device(h->topology, dial->ring->device, &agent);
 }
 
+/* Whether the log has every forward that the call's node followed at `at`. */
+static bool logs_forwards(const struct history *h, struct call_id call, int64_t at)
+{
+    return h->gaps == 0 && expected_service_has_revision(h, FORWARDS_LOGGED_SINCE, at) &&
+           !outages_unlogged(h, call_id_owner(call), at, at + TOLERANCE_TRANSIT_US);
+}
+
 bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller)
 {
     const struct key_index_row row = key_index_of(&h->index.by_call, caller->call.v);
@@ -65,10 +72,43 @@ bool dial_may_be_forwarded(const struct history *h, const struct history_leg *ca
             return true;
         }
     }
+    return !logs_forwards(h, caller->call, caller->begin_us);
+}
 
-    const int64_t at = caller->begin_us;
-    return h->gaps > 0 || !expected_service_has_revision(h, FORWARDS_LOGGED_SINCE, at) ||
-           outages_unlogged(h, call_id_owner(caller->call), at, at + TOLERANCE_TRANSIT_US);
+/* The number to which `e` sends its call; NULL if it sends it nowhere. */
+static const char *number_sought(const struct history *h, const struct event *e)
+{
+    if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
+        device_id_some(e->device)) {
+        return topology_device_number(h->topology, e->device);
+    }
+
+    const bool dials = e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED;
+    const bool transfers = e->kind == EVENT_KEY_PRESSED && event_key(e) == KEY_TRANSFER_BLIND;
+    return dials || transfers ? e->text : NULL;
+}
+
+bool dial_was_forwarded(const struct forwards *forwards, struct call_id call)
+{
+    const struct history *h = forwards->h;
+    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (!call_id_eq(e->call, call)) {
+            continue;
+        }
+        if (e->kind == EVENT_CALL_FORWARDED) {
+            return true;
+        }
+
+        const char *number = number_sought(h, e);
+        if (number != NULL && forwards_may_apply(forwards, number, e->at.us) &&
+            !logs_forwards(h, call, e->at.us)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool has_left_unnamed(const struct history *h, const struct event *taken)

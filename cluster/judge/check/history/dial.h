@@ -2,7 +2,7 @@
 #ifndef CLUSTER_JUDGE_CHECK_HISTORY_DIAL_H
 #define CLUSTER_JUDGE_CHECK_HISTORY_DIAL_H
 
-#include "cluster/judge/check/history/history.h"
+#include "cluster/judge/check/history/forwards.h"
 
 struct dial {
     const struct event *ring; /* the first at a phone; NULL: none rang */
@@ -20,6 +20,9 @@ bool dial_is_served(const struct history *h, const struct dial *dial);
 /* Whether a node says that it followed a forward at any time in the caller's call, or may have
  * followed one without a trace: it was of an older release, or its events are missing. */
 bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller);
+/* As dial_may_be_forwarded, but without a trace only if the run shows a forward of a number to
+ * which the call was dialled, transferred or routed. */
+bool dial_was_forwarded(const struct forwards *forwards, struct call_id call);
 /* Whether the caller hung up before the node had named the call, so that the fleet logs no leg. */
 bool dial_was_left_unnamed(const struct history *h, struct call_id call);
 /* The dialled number that `number` is; or NULL. */

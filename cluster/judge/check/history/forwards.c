@@ -93,6 +93,19 @@ static const struct event *last_write(const struct forwards *f, const char *numb
     return write;
 }
 
+/* The number to which a write forwards; NULL if there is no write, or it ends a forward. */
+static const char *target_of(const struct event *write)
+{
+    const char *value = write != NULL ? strchr(write->text, '=') : NULL;
+    return value != NULL && value[1] != '\0' ? value + 1 : NULL;
+}
+
+bool forwards_may_apply(const struct forwards *forwards, const char *number, int64_t at)
+{
+    return target_of(last_write(forwards, number, at - TOLERANCE_KEY_US)) != NULL ||
+           target_of(last_write(forwards, number, at + TOLERANCE_KEY_US)) != NULL;
+}
+
 struct forwards_target forwards_follow(const struct forwards *forwards, const char *number,
                                        int64_t at)
 {
@@ -102,11 +115,11 @@ struct forwards_target forwards_follow(const struct forwards *forwards, const ch
             break;
         }
 
-        const char *value = write != NULL ? strchr(write->text, '=') : NULL;
-        if (value == NULL || value[1] == '\0') {
+        const char *target = target_of(write);
+        if (target == NULL) {
             return (struct forwards_target){topology_number(forwards->h->topology, number), hops};
         }
-        number = value + 1;
+        number = target;
     }
     return (struct forwards_target){.hops = 0};
 }

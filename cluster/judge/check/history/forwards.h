@@ -23,5 +23,7 @@ void forwards_free(struct forwards *forwards);
 /* Where a call to `number` at `at` must arrive. */
 struct forwards_target forwards_follow(const struct forwards *forwards, const char *number,
                                        int64_t at);
+/* Whether a node may have had a forward of `number` at `at`. */
+bool forwards_may_apply(const struct forwards *forwards, const char *number, int64_t at);
 
 #endif

@@ -15,6 +15,7 @@ struct desk {
     enum agent_state shown;
     uint32_t legs;
     int64_t busy_us, idle_us; /* when the phone last got a call, and was last free of calls */
+    int64_t released_us;      /* when a reservation last ended in READY; 0: not the last change */
     bool took_call;           /* it answered that call, and was logged in all the while */
     bool foreign;             /* a SIP device has a part in that call */
 };
@@ -72,13 +73,22 @@ static bool explains(const struct history *h, const struct event *e, enum agent_
     return false;
 }
 
+/* A reservation ends if its call does not come. The PG may then take the agent out of the routing,
+ * in the same step: for a phone that was busy, a desktop shows RESERVED, READY and NOT_READY. */
+static bool ends_reservation(const struct desk *d, const struct event *shows)
+{
+    const enum agent_state state = event_desktop_state_state(shows);
+    if (d->shown == AGENT_STATE_RESERVED) {
+        return state == AGENT_STATE_READY || state == AGENT_STATE_NOT_READY;
+    }
+    return state == AGENT_STATE_NOT_READY && d->released_us != 0 &&
+           shows->at.us <= d->released_us + TOLERANCE_TRANSIT_US;
+}
+
 static void judge_cause(struct service_judge *s, const struct desk *d, const struct event *shows)
 {
     const enum agent_state state = event_desktop_state_state(shows);
-
-    /* A reservation ends if its call does not come. */
-    bool caused = d->shown == AGENT_STATE_RESERVED &&
-                  (state == AGENT_STATE_READY || state == AGENT_STATE_NOT_READY);
+    bool caused = ends_reservation(d, shows);
 
     /* The desktop may hear of a change before the phone does. */
     const struct key_index_row row =
@@ -167,7 +177,10 @@ static void note(const struct history *h, struct desk *d, const struct event *e)
 {
     const enum acts_change change = acts_change_of(h, e);
     if (e->kind == EVENT_DESKTOP_STATE) {
-        d->shown = event_desktop_state_state(e);
+        const enum agent_state state = event_desktop_state_state(e);
+        const bool released = d->shown == AGENT_STATE_RESERVED && state == AGENT_STATE_READY;
+        d->released_us = released ? e->at.us : 0;
+        d->shown = state;
     } else if ((change == ACTS_RINGS || change == ACTS_DIALS) && d->legs++ == 0) {
         d->busy_us = e->at.us;
         d->foreign = false;

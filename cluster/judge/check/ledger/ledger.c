@@ -125,8 +125,9 @@ static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
 }
 
 /* Add the ledger entries of a leg: one if it is at an agent's phone, and one if it dialled a route
- * point. */
-static void add_entries(const struct history *h, struct ledger *l, uint32_t index)
+ * point. After a forward, the fleet's log does not tell at which route points the caller waited. */
+static void add_entries(const struct history *h, const struct forwards *forwards, struct ledger *l,
+                        uint32_t index)
 {
     const struct history_leg *leg = &h->legs[index];
     if (history_is_srst_call(h, leg->call)) {
@@ -140,7 +141,8 @@ static void add_entries(const struct history *h, struct ledger *l, uint32_t inde
     }
 
     for (uint32_t i = 0; i < h->topology->dialled_n && !leg->incoming; i++) {
-        if (strcmp(h->topology->dialled[i].number, leg->to) == 0) {
+        if (strcmp(h->topology->dialled[i].number, leg->to) == 0 &&
+            !dial_was_forwarded(forwards, leg->call)) {
             struct expect_leg what =
                 expect_at_point(h, leg, h->topology->dialled[i].pair,
                                 topology_route_point(h->topology, i), leg->begin_us);
@@ -304,16 +306,20 @@ static bool unlogged(const struct history *h, const struct history_row *row)
     return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
 }
 
-/* Whether a call record describes a leg that no fleet can have seen: one at a SIP phone, or a SIP
- * device's time at a route point. */
-static bool is_foreign(const struct history *h, const struct history_row *row)
+/* Whether a call record describes a leg that no fleet can have seen: one at a SIP phone, or the
+ * time at a route point of a SIP device or a forwarded caller. */
+static bool is_foreign(const struct history *h, const struct forwards *forwards,
+                       const struct history_row *row)
 {
     if (agent_id_some(row->agent)) {
         struct agent_info agent;
         return topology_agent_by_id(h->topology, row->agent, &agent) &&
                sip_history_is(h, agent.device);
     }
-    return sip_history_in_call(h, row->call);
+
+    const bool at_point = row->instrument[0] == '\0' || is_route_point(h, row->instrument);
+    return sip_history_in_call(h, row->call) ||
+           (at_point && dial_was_forwarded(forwards, row->call));
 }
 
 /* The entry's phone, or its route point. */
@@ -437,6 +443,7 @@ static bool has_late_row(const struct history *h, const struct ledger_entry *ent
 
 /* What the events show about the records, apart from the fleet's log. */
 struct evidence {
+    const struct forwards *forwards;
     struct stored_rows stored;
     struct custody custody;
     struct tracked_legs tracked;
@@ -533,7 +540,7 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
                                          : NULL;
 }
 
-/* The class of a SIP device's leg. One with several records counts at the first of them. */
+/* The class of a leg that is_foreign. One with several records counts at the first of them. */
 static enum ledger_class foreign_class(const struct history *h, const struct history_row *row)
 {
     const struct device_id device = topology_number(h->topology, row->instrument);
@@ -561,11 +568,12 @@ static enum ledger_class foreign_class(const struct history *h, const struct his
     return row->partial ? LEDGER_TRUNCATED : LEDGER_OK;
 }
 
-/* As judge_leg, for a record without a leg. That of a SIP device is judged by the events alone. */
-static const char *judge_row(const struct history *h, struct ledger_entry *entry)
+/* As judge_leg, for a record without a leg. A foreign one is judged by the events alone. */
+static const char *judge_row(const struct history *h, const struct evidence *e,
+                             struct ledger_entry *entry)
 {
     const struct history_row *row = &h->rows[entry->rows[0]];
-    if (is_foreign(h, row)) {
+    if (is_foreign(h, e->forwards, row)) {
         entry->found = foreign_class(h, row);
     } else if (unlogged(h, row)) {
         entry->found = LEDGER_LEFT_OUT;
@@ -591,7 +599,7 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
     } else if (entry->leg != UINT32_MAX) {
         excuse = judge_leg(h, entry);
     } else {
-        excuse = judge_row(h, entry);
+        excuse = judge_row(h, e, entry);
     }
 
     /* A call that went on from its route point is a case at the agent's phone. */
@@ -607,9 +615,9 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
     l->calls += entry->found != LEDGER_LEFT_OUT;
 }
 
-static void judge_all(const struct history *h, struct ledger *l)
+static void judge_all(const struct history *h, const struct forwards *forwards, struct ledger *l)
 {
-    struct evidence e = {.repeats = duplicates_find(h)};
+    struct evidence e = {.forwards = forwards, .repeats = duplicates_find(h)};
     stored_rows_find(h, &e.stored);
     custody_find(h, &e.custody);
     l->awaited = e.custody.awaited;
@@ -693,13 +701,17 @@ void ledger_make(const struct history *h, struct ledger *ret_ledger)
     struct ledger *l = ret_ledger;
     *l = (struct ledger){.has_legs = h->legs_n > 0};
 
+    struct forwards forwards;
+    forwards_find(h, &forwards);
+
     l->entries = memory_new(2 * h->legs_n + 1, sizeof l->entries[0]);
     for (size_t i = 0; i < h->legs_n; i++) {
-        add_entries(h, l, (uint32_t)i);
+        add_entries(h, &forwards, l, (uint32_t)i);
     }
     if (h->rows_known) {
-        judge_all(h, l);
+        judge_all(h, &forwards, l);
     }
+    forwards_free(&forwards);
 
     l->owes = l->entries_n > 0;
     note_sip_legs(h, l);

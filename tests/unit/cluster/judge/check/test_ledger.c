@@ -159,6 +159,65 @@ TEST(test_ledger__a_call_abandoned_in_the_queue_needs_its_record)
     release();
 }
 
+/* How the run shows that the caller's number was forwarded. */
+enum forward_sign { NO_FORWARD, NODE_SAYS_SO, OLD_NODE_HAS_IT };
+
+static void show_forward(enum forward_sign sign, const char *number)
+{
+    struct event *e = good_run_event(EVENT_CALL_BEGIN, GOOD_FLEET, T - 47000 * GOOD_MS);
+    e->device.v = GOOD_GATEWAY;
+    e->call.v = 0x700;
+    e->value = CALL_DIALLED;
+    snprintf(e->text, sizeof e->text, "%s", number);
+
+    if (sign == NODE_SAYS_SO) {
+        good_run_event(EVENT_CALL_FORWARDED, GOOD_SUB2, T - 47000 * GOOD_MS)->call.v = 0x700;
+    } else if (sign == OLD_NODE_HAS_IT) {
+        e = good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB2, T - 49000 * GOOD_MS);
+        e->value = 100000;
+        snprintf(e->text, sizeof e->text, "%s=80002", number);
+    }
+}
+
+TEST(test_ledger__a_caller_whom_a_forward_took_past_the_route_point_needs_no_record)
+{
+    for (enum forward_sign sign = NO_FORWARD; sign <= OLD_NODE_HAS_IT; sign++) {
+        good_run_make();
+        (void)caller_at(-47000, -44000, false);
+        show_forward(sign, "80001");
+
+        reconcile();
+        assert_int_equal(ledger.by_class[LEDGER_LOST], sign == NO_FORWARD);
+        release();
+    }
+}
+
+TEST(test_ledger__a_caller_whom_a_forward_took_to_a_route_point_may_have_a_record_there)
+{
+    for (enum forward_sign sign = NO_FORWARD; sign <= OLD_NODE_HAS_IT; sign++) {
+        good_run_make();
+        snprintf(good_legs[caller_at(-47000, -44000, false)].to, NUMBER_LEN, "1012");
+        show_forward(sign, "1012");
+        row_at(true, false, -44000);
+
+        reconcile();
+        assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], sign == NO_FORWARD);
+        release();
+    }
+}
+
+TEST(test_ledger__a_forward_excuses_no_record_at_a_phone_that_never_rang)
+{
+    good_run_make();
+    (void)caller_at(-47000, -44000, false);
+    show_forward(NODE_SAYS_SO, "80001");
+    row_at(false, false, -44000);
+
+    reconcile();
+    assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 1);
+    release();
+}
+
 /* Remove the call record of the leg that ended before the fault, as if it never reached the
  * logger. */
 static void never_came(void)

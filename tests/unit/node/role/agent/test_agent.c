@@ -144,6 +144,17 @@ TEST(test_agent__after_an_unanswered_call_it_stays_not_ready_for_a_while)
     assert_non_null(run_until(6100, MSG_DESKTOP_REQUEST));
 }
 
+TEST(test_agent__after_a_routed_call_found_its_phone_busy_it_does_not_go_ready_at_once)
+{
+    setup();
+    link(FAKE_PGA, 1, true);
+    opened(FAKE_PGA, 2, REASON_NONE, AGENT_STATE_RESERVED, true);
+
+    report_state(FAKE_PGA, 1000, AGENT_STATE_NOT_READY, 50005, true);
+    assert_null(run_until(2900, MSG_DESKTOP_REQUEST));
+    assert_non_null(run_until(3100, MSG_DESKTOP_REQUEST));
+}
+
 /* conforms: 52 */
 TEST(test_agent__tries_the_other_side_when_this_one_is_not_active)
 {

@@ -107,6 +107,44 @@ TEST(test_callmanager_route__a_busy_phone_leaves_the_caller_in_the_queue)
     }
 }
 
+static void forward(struct cluster *c, const char *number, const char *to)
+{
+    struct msg_command command = {.kind = COMMAND_FORWARD};
+    snprintf(command.number, sizeof command.number, "%s", number);
+    snprintf(command.text, sizeof command.text, "%s", to);
+    assert_int_equal(commit(c, 1, &command).reason, REASON_NONE);
+}
+
+TEST(test_callmanager_route__a_routed_call_rings_at_a_phone_that_is_forwarded)
+{
+    static const char *const targets[] = {"1002", "1021", "1001", "8000", "999"};
+    for (size_t i = 0; i < sizeof targets / sizeof targets[0]; i++) {
+        struct cluster *c = with_route_point(1);
+        forward(c, "1021", targets[i]);
+        struct call_id call = queue(c);
+
+        assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1021"), REASON_NONE);
+        check_leg(c, 21, LEG_RINGING, REASON_NONE, 0);
+        cluster_free(c);
+    }
+}
+
+TEST(test_callmanager_route__a_forward_of_the_route_point_takes_only_new_callers)
+{
+    struct cluster *c = with_route_point(2);
+    struct call_id call = queue(c);
+    forward(c, "8000", "1002");
+
+    crash(c, 2);
+    hold_route_point(c, 1);
+    assert_int_equal(c->legs[1].state, LEG_QUEUED);
+    assert_int_equal(cti(c, 3, ROUTE_POINT, call, KEY_ROUTE, "1021"), REASON_NONE);
+
+    dial(c, 22, 1, "8000", "");
+    check_leg(c, 2, LEG_RINGING, REASON_NONE, 0);
+    cluster_free(c);
+}
+
 TEST(test_callmanager_route__an_unregistered_target_keeps_the_caller_queued)
 {
     for (uint16_t node = 1; node <= 3; node++) {
