@@ -50,12 +50,6 @@ void sim_bug_plant(struct replica *r, struct raft_tracer *tracer)
     r->raft.tracer = tracer;
 }
 
-static bool contradicts(const struct replica *r, uint64_t index, uint64_t term)
-{
-    const uint64_t own = replica_seam_term_at(r, index);
-    return index <= replica_committed(r) && own != 0 && own != term;
-}
-
 bool sim_bug_is_fatal(const struct replica *r, const uint8_t *bytes, size_t len)
 {
     char address[SIM_MESSAGE_ADDRESS_LEN];
@@ -64,15 +58,7 @@ bool sim_bug_is_fatal(const struct replica *r, const uint8_t *bytes, size_t len)
         return false;
     }
 
-    const struct raft_append_entries *m = &message.append_entries;
-    bool fatal = false;
-    if (message.type == RAFT_APPEND_ENTRIES && m->term >= replica_term(r)) {
-        fatal = contradicts(r, m->prev_log_index, m->prev_log_term);
-        for (unsigned i = 0; i < m->n_entries; i++) {
-            fatal = fatal || contradicts(r, m->prev_log_index + 1 + i, m->entries[i].term);
-        }
-    }
-
+    const bool fatal = replica_seam_contradicts(r, &message);
     sim_message_free(&message);
     return fatal;
 }

@@ -11,7 +11,7 @@
 /* `tracer` is storage that must live as long as the replica. */
 void sim_bug_plant(struct replica *r, struct raft_tracer *tracer);
 /* Whether an encoded message contradicts an entry that the replica has committed, which only the
- * bug makes possible. libraft aborts the process when it receives such a message. */
+ * bug makes possible. Unguarded, libraft aborts the process at such a message. */
 bool sim_bug_is_fatal(const struct replica *r, const uint8_t *bytes, size_t len);
 
 #endif

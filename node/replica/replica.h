@@ -164,6 +164,7 @@ struct replica {
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
     struct duration round_trip;         /* added to the pause between those campaigns */
     uint64_t insists_in;                /* the term in which it gives way to nobody */
+    uint64_t contradicted_in;           /* the last term in which a leader had another log */
     bool gave_way;                      /* to another candidate: its own pre-vote is void */
     struct instant timeout_at; /* when the election timer expires, if before the next tick */
     uint64_t hashed;           /* index of the last hash that was traced */

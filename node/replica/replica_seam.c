@@ -194,10 +194,68 @@ static void keep_commit(const struct replica *r, struct raft_append_entries *m)
     }
 }
 
+static bool differs_from_committed(const struct replica *r, uint64_t index, uint64_t term)
+{
+    const uint64_t own = term_at(&r->raft.trail, index);
+    return index <= replica_committed(r) && own != 0 && own != term;
+}
+
+bool replica_seam_contradicts(const struct replica *r, const struct raft_message *message)
+{
+    const struct raft_append_entries *m = &message->append_entries;
+    if (message->type != RAFT_APPEND_ENTRIES || is_stale(r, message)) {
+        return false;
+    }
+
+    bool differs = differs_from_committed(r, m->prev_log_index, m->prev_log_term);
+    for (unsigned i = 0; i < m->n_entries && !differs; i++) {
+        differs = differs_from_committed(r, m->prev_log_index + 1 + i, m->entries[i].term);
+    }
+    return differs;
+}
+
+/* Whether a leader's message cannot stem from this node's log, as when that leader has the folder
+ * of another cluster. If entries contradict committed ones, libraft 0.22.1 frees them twice
+ * (recvAppendEntries, recvCb). It asserts that no second node leads its term, and it lets such a
+ * snapshot replace what is committed. */
+static bool is_of_another_log(const struct replica *r, const struct raft_message *message)
+{
+    const struct raft_install_snapshot *s = &message->install_snapshot;
+    const bool has_log =
+        message->type == RAFT_APPEND_ENTRIES || message->type == RAFT_INSTALL_SNAPSHOT;
+    if (!has_log || is_stale(r, message)) {
+        return false;
+    }
+
+    const bool is_snapshot = message->type == RAFT_INSTALL_SNAPSHOT;
+    const raft_term term = is_snapshot ? s->term : message->append_entries.term;
+    if (r->raft.state == RAFT_LEADER && term == replica_term(r)) {
+        return true;
+    }
+    return is_snapshot ? differs_from_committed(r, s->last_index, s->last_term)
+                       : replica_seam_contradicts(r, message);
+}
+
+/* Such a leader repeats its message with each heartbeat, so log it once in a term. */
+static void trace_other_log(struct replica *r, const struct raft_message *message)
+{
+    if (r->contradicted_in != replica_term(r)) {
+        r->contradicted_in = replica_term(r);
+        world_trace(r->config.world, &(struct event){.kind = EVENT_MESSAGE_REJECTED,
+                                                     .peer = {(uint16_t)message->server_id},
+                                                     .value = 1,
+                                                     .text = "raft, a leader with another log"});
+    }
+}
+
 /* Whether the node acts as if the message had not arrived. */
 static bool ignores(struct replica *r, const struct raft_message *message)
 {
     if (replica_era_is_over(r, message)) {
+        return true;
+    }
+    if (is_of_another_log(r, message)) {
+        trace_other_log(r, message);
         return true;
     }
     if (is_from_leader(message) && !is_stale(r, message) && !replica_rejoin_admits(r, message)) {

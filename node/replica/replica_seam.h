@@ -18,6 +18,8 @@ void replica_seam_campaign(struct replica *r);
 void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match);
 /* The term of an entry; 0 if it is compacted or beyond the end of the log. */
 uint64_t replica_seam_term_at(const struct replica *r, uint64_t index);
+/* Whether a current leader sends entries that differ from those which this node has committed. */
+bool replica_seam_contradicts(const struct replica *r, const struct raft_message *message);
 /* The term of the last entry of libraft's in-memory log; 0: the log is empty. */
 uint64_t replica_seam_last_term(const struct replica *r);
 

@@ -119,6 +119,66 @@ TEST(test_replica_seam__entries_from_before_a_snapshot_are_skipped)
     sim_cluster_free(c);
 }
 
+/* A node must take no notice of the message, but for one event. */
+static void expect_ignored(uint32_t after_leader, struct raft_message m, uint64_t terms_ahead)
+{
+    struct sim_cluster *c = sim_cluster_serving(3, 29);
+    sim_cluster_write(c, 10);
+    sim_cluster_settles(c);
+
+    const uint32_t leader = sim_cluster_leader(c);
+    struct sim_node *to = &c->nodes[(leader + after_leader) % 3];
+    const struct proc_id from = c->nodes[(leader + 2) % 3].id;
+    const uint64_t term = replica_term(to->replica), last = replica_last(to->replica);
+    if (m.type == RAFT_APPEND_ENTRIES) {
+        m.append_entries.term = term + terms_ahead;
+    } else {
+        m.install_snapshot.term = term + terms_ahead;
+    }
+
+    struct sim_bytes bytes = {0};
+    sim_message_encode(&bytes, "node", &m);
+    sim_raft_receive(to->raft, c->now, from, bytes.base, bytes.len);
+    sim_raft_receive(to->raft, c->now, from, bytes.base, bytes.len);
+    sim_bytes_free(&bytes);
+
+    assert_int_equal(replica_term(to->replica), term);
+    assert_int_equal(replica_last(to->replica), last);
+    assert_int_equal(to->traced[EVENT_MESSAGE_REJECTED], 1);
+    assert_int_equal(to->last[EVENT_MESSAGE_REJECTED].peer.v, from.v);
+
+    sim_cluster_write(c, 1);
+    sim_cluster_settles(c);
+    sim_cluster_free(c);
+}
+
+TEST(test_replica_seam__a_leader_with_another_log_harms_no_node)
+{
+    static uint8_t data[8];
+    struct raft_entry entry = {.term = 50, .type = RAFT_COMMAND, .buf = {data, sizeof data}};
+    const struct raft_append_entries others[] = {
+        {.prev_log_index = 5, .prev_log_term = 50},
+        {.prev_log_index = 5, .prev_log_term = 50, .entries = &entry, .n_entries = 1},
+        {.prev_log_index = 1, .prev_log_term = 1, .entries = &entry, .n_entries = 1}};
+    const struct raft_message snapshot = {
+        .type = RAFT_INSTALL_SNAPSHOT,
+        .install_snapshot = {.last_index = 5, .last_term = 50, .data = {data, sizeof data}}};
+
+    for (uint32_t after_leader = 0; after_leader <= 1; after_leader++) {
+        for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
+            const struct raft_message m = {.type = RAFT_APPEND_ENTRIES,
+                                           .append_entries = others[i]};
+            expect_ignored(after_leader, m, 100);
+        }
+        expect_ignored(after_leader, snapshot, 100);
+    }
+}
+
+TEST(test_replica_seam__a_leader_ignores_a_second_leader_of_its_term)
+{
+    expect_ignored(0, (struct raft_message){.type = RAFT_APPEND_ENTRIES}, 0);
+}
+
 TEST(test_replica_seam__a_snapshot_waits_for_the_entries_that_it_would_compact)
 {
     struct sim_cluster *c = sim_cluster_new(3, 5);
