@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_pages.h"
 #include "cluster/sim/sim_raft.h"
 #include "node/base/memory.h"
+#include "node/base/wiped.h"
 #include "node/process/desktop_server.h"
 #include "node/process/fleet.h"
 #include "node/process/icm.h"
@@ -84,7 +85,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     l->watch.timers = c->raft.trace_messages;
     replica->round_trip.us = 2 * c->raft.latency.us;
     if (c->abstains) {
-        replica_rejoin_begin(replica);
+        replica_rejoin_begin(replica, WIPED_WHY_EMPTY);
     }
     if (c->raft.batch > 0) {
         raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
@@ -116,7 +117,7 @@ struct sim_life *sim_life_new(const struct sim_life_config *c)
         icm_process_init(l->icm, c->topology, c->self, c->world, c->wall_offset_us);
         l->process = icm_process_entries(l->icm);
         if (c->abstains) {
-            mds_lose_disk(&l->icm->mds, c->incarnation);
+            mds_lose_disk(&l->icm->mds, c->incarnation, WIPED_WHY_EMPTY);
         }
         break;
     case PROC_FLEET:

@@ -306,7 +306,10 @@
       "caller gives up")                                                                           \
     X(AGENT_ASKED, agent_asked,                                                                    \
       "an agent asks for a change of state; value: agent; value2: the request")                    \
-    X(PHONE_TAKEN, phone_taken, "an operator presses the buttons of a phone until it is idle")
+    X(PHONE_TAKEN, phone_taken, "an operator presses the buttons of a phone until it is idle")     \
+    X(ABSTAINS, abstains,                                                                          \
+      "a node or a controller side may have forgotten its promises; value: 1 at each start until " \
+      "that is mended, then 0; text: why")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -59,6 +59,7 @@
     X(RAFT_RECEIVED, raft_received, value2, term, NUMBER)                   \
     X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)                    \
     X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)                   \
+    X(ABSTAINS, abstains, value, begins, FLAG)                              \
     X(RAFT_ERA, raft_era, value, index, NUMBER)                             \
     X(RAFT_ERA, raft_era, value2, term, NUMBER)                             \
     X(STATE_HASH, state_hash, value, index, NUMBER)                         \

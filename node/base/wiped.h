@@ -7,6 +7,7 @@
 
 #include "node/base/event.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* The next start is the first after the loss. The process removes the marker. */
@@ -16,11 +17,20 @@
  * it has the log again. The command does so earlier if no other node has a longer log.
  *
  * A controller side has forgotten which epochs and keys it issued (node/role/icm/mds.h). It removes
- * the marker when it has stored safe ones. An operator does so earlier to give up its partner. */
+ * the marker when it has stored safe ones. An operator does so earlier to give up its partner.
+ *
+ * The file holds one of the reasons below, or nothing if an operator has made it. */
 #define WIPED_ABSTAINS_FILE "abstains"
 /* There is no majority without a node that abstains. The file holds, as a decimal number, the set
  * of nodes that it may vote for. The node removes it at each start, so the command decides anew. */
 #define WIPED_TRUSTS_FILE "trusts"
+
+#define WIPED_WHY_EMPTY   "its folder was empty"
+#define WIPED_WHY_OLD     "its folder was an old copy"
+#define WIPED_WHY_FOREIGN "its folder was another's"
+#define WIPED_WHY_NO_LOG  "its log or database was gone"
+#define WIPED_WHY_NEW     "it is new to the cluster"
+#define WIPED_WHY_MARKED  "its folder was marked"
 
 #define WIPED_START_TEXT "wiped"         /* of that first process_start */
 #define WIPED_OLD_TEXT   "old copy"      /* in its place, for an old folder */
@@ -37,6 +47,21 @@ static inline bool wiped_is_start(const struct event *e)
 {
     const bool empty = e->kind == EVENT_PROCESS_START && strcmp(e->text, WIPED_START_TEXT) == 0;
     return empty || wiped_is_old_start(e);
+}
+
+/* The event with which a process begins or ceases to abstain. */
+static inline struct event wiped_abstention(bool begins, const char *why)
+{
+    struct event e = {.kind = EVENT_ABSTAINS, .value = begins};
+    snprintf(e.text, sizeof e.text, "%s", why);
+    return e;
+}
+
+/* Whether the process says that it has lost its folder, or a part of it. */
+static inline bool wiped_is_loss(const struct event *e)
+{
+    const bool abstains = e->kind == EVENT_ABSTAINS && e->value != 0;
+    return wiped_is_start(e) || (abstains && strcmp(e->text, WIPED_WHY_NEW) != 0);
 }
 
 static inline bool wiped_is_wait(const struct event *e)

@@ -46,12 +46,13 @@ static int copy(const char *from, const char *to)
 static void read_marker(struct program *p)
 {
     const char *folder = p->options.state_dir;
-    p->marked = state_marker_exists(folder, WIPED_ABSTAINS_FILE);
+    const char *why = main_abstains(&p->options);
+    p->marked = why != NULL;
     if (!p->marked) {
         return;
     }
 
-    mds_lose_disk(&p->icm.mds, driver_incarnation(p->driver));
+    mds_lose_disk(&p->icm.mds, driver_incarnation(p->driver), why);
     if (mds_awaits_partner(&p->icm.mds)) {
         const char *partner = topology_name(&p->options.topology, p->icm.mds.peer);
         log_line(LOG_WARN, "event=disk_lost action=\"waits for %s\"", partner);

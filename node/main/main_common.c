@@ -1,9 +1,11 @@
 #include "node/main/main_common.h"
 
 #include "node/base/plant.h"
+#include "node/base/wiped.h"
 #include "node/config/topology_file.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/notify.h"
+#include "node/runtime/os/state.h"
 #include "node/runtime/os/std_fds.h"
 #include "node/runtime/store/store_pin.h"
 #include "node/runtime/zmq/listener.h"
@@ -268,6 +270,15 @@ struct driver *main_begin(int argc, char **argv, enum proc_kind kind, struct mai
         exit(code);
     }
     return served;
+}
+
+const char *main_abstains(const struct main_options *options)
+{
+    static char why[EVENT_TEXT_LEN];
+    if (!state_marker_read(options->state_dir, WIPED_ABSTAINS_FILE, why, sizeof why)) {
+        return NULL;
+    }
+    return why[0] != '\0' ? why : WIPED_WHY_MARKED;
 }
 
 static void stop_if_ended(void *context)

@@ -42,4 +42,7 @@ int main_exit_code(enum err err);
  * the exit code: 0; 65 or 74 if the stored state cannot be read; 73 if a port is in use. */
 MUST_CHECK int main_serve(struct driver *driver, const struct process *process);
 
+/* Why the process must abstain from this start on (node/base/wiped.h); NULL: it need not. */
+const char *main_abstains(const struct main_options *options);
+
 #endif

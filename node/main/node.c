@@ -149,7 +149,7 @@ static void note_released(struct program *p)
 {
     if (p->abstains && !state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE) && errno == ENOENT) {
         p->abstains = false;
-        replica_rejoin_release(&p->node->member.replica);
+        replica_rejoin_release(&p->node->member.replica, "an operator lets it vote");
         log_line(LOG_WARN, "event=raft_majority_lost action=\"votes without its log\"");
     }
 }
@@ -396,9 +396,10 @@ static int serve(struct program *p, const struct main_options *options)
         return code;
     }
 
-    p->abstains = state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE);
+    const char *why = main_abstains(options);
+    p->abstains = why != NULL;
     if (p->abstains) {
-        replica_rejoin_begin(&p->node->member.replica);
+        replica_rejoin_begin(&p->node->member.replica, why);
     }
 
     struct process process = node_entries(p->node);

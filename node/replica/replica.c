@@ -7,6 +7,7 @@
 #include "node/replica/replica_fsm.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
+#include "node/replica/replica_rejoin.h"
 #include "node/replica/replica_seam.h"
 #include "node/replica/replica_timers.h"
 #include "proto/codec.h"
@@ -131,6 +132,8 @@ static int bootstrap(struct replica *r)
 enum err replica_start(struct replica *r)
 {
     ASSERT(!r->running);
+    replica_rejoin_start(r);
+
     int code = bootstrap(r);
     if (code == 0) {
         code = raft_start(&r->raft);

@@ -92,6 +92,7 @@ struct replica_commits {
 /* See replica_rejoin.h. All zero: the node has its disk. */
 struct replica_rejoin {
     bool deaf, abstains;
+    const char *why;    /* it abstains; borrowed */
     uint64_t committed; /* the entry that a majority has committed without it; 0: none yet */
     uint64_t trusted;   /* the nodes that it follows and votes for all the same */
 };

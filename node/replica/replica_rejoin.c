@@ -1,15 +1,30 @@
 #include "node/replica/replica_rejoin.h"
 
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 #include "node/replica/replica_seam.h"
 
-void replica_rejoin_begin(struct replica *r)
+void replica_rejoin_begin(struct replica *r, const char *why)
 {
-    r->rejoin = (struct replica_rejoin){.abstains = true, .deaf = true};
+    r->rejoin = (struct replica_rejoin){.abstains = true, .deaf = true, .why = why};
 }
 
-void replica_rejoin_release(struct replica *r)
+static void trace(const struct replica *r, bool begins, const char *why)
 {
+    if (r->rejoin.abstains) {
+        const struct event e = wiped_abstention(begins, why);
+        world_trace(r->config.world, &e);
+    }
+}
+
+void replica_rejoin_start(const struct replica *r)
+{
+    trace(r, true, r->rejoin.why);
+}
+
+void replica_rejoin_release(struct replica *r, const char *why)
+{
+    trace(r, false, why);
     r->rejoin = (struct replica_rejoin){0};
 }
 
@@ -65,7 +80,7 @@ bool replica_rejoin_admits(struct replica *r, const struct raft_message *message
 
     r->rejoin.deaf = false;
     if (has_log(r, &message->append_entries)) {
-        replica_rejoin_release(r);
+        replica_rejoin_release(r, "it has the log again");
     }
     return true;
 }

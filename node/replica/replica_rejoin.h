@@ -13,9 +13,11 @@
 #include "node/replica/replica.h"
 
 /* Call before the replica starts, at every start until replica_rejoin_abstains has become false. */
-void replica_rejoin_begin(struct replica *r);
+void replica_rejoin_begin(struct replica *r, const char *why);
+/* For replica.c: the replica starts. Logs that it abstains, if it does. */
+void replica_rejoin_start(const struct replica *r);
 /* Let the node take part at once. Writes that only its lost disk had may then be lost. */
-void replica_rejoin_release(struct replica *r);
+void replica_rejoin_release(struct replica *r, const char *why);
 /* Let the node vote for these `nodes` and follow them, because they are no majority without it. It
  * still ignores all others: it has forgotten the members, and would elect one that was removed. */
 void replica_rejoin_trust(struct replica *r, uint64_t nodes);

@@ -628,7 +628,7 @@ static void seam_tick(struct raft_io *io)
     }
 
     if (r->raft.state == RAFT_LEADER) {
-        replica_rejoin_release(r); /* a sole voter leads at once, and has nobody to wait for */
+        replica_rejoin_release(r, "it is the only voter");
         extend_contact_window(r);
     } else if (replica_members_stays_out(r)) {
         r->raft.election_timer_start = io->time(io); /* so it never campaigns */

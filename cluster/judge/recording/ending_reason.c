@@ -305,7 +305,7 @@ static bool lost_lone_logger(const struct history *h)
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_MDS_STATE && event_mds_state_state(e) == MDS_STATE_ISOLATED_ENABLED) {
             alone |= proc_set_of(e->proc);
-        } else if (wiped_is_start(e) && proc_set_has(alone, e->proc)) {
+        } else if (wiped_is_loss(e) && proc_set_has(alone, e->proc)) {
             return true;
         }
     }

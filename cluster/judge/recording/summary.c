@@ -112,13 +112,15 @@ static void add_returned(struct summary *s, const struct history *h, uint64_t pr
 
 static void add_wiped(struct summary *s, const struct history *h)
 {
-    uint64_t old = 0;
+    uint64_t whole = 0, old = 0;
     for (size_t i = 0; i < h->events_n; i++) {
+        whole |= wiped_is_start(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
         old |= wiped_is_old_start(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
     }
 
-    add_returned(s, h, outages_wiped(h) & ~old, "an empty disk", "empty disks");
+    add_returned(s, h, whole & ~old, "an empty disk", "empty disks");
     add_returned(s, h, old, "an old disk", "old disks");
+    add_returned(s, h, outages_wiped(h) & ~whole, "an incomplete disk", "incomplete disks");
 }
 
 static void add_eras(struct summary *s, uint32_t eras)

@@ -234,10 +234,11 @@ static void on_peer_lost(struct mds *m)
 
 /* -- A lost disk. -- */
 
-void mds_lose_disk(struct mds *m, struct incarnation starts)
+void mds_lose_disk(struct mds *m, struct incarnation starts, const char *why)
 {
     ASSERT(starts.v != 0);
     m->lost_at = starts;
+    m->lost_why = why;
     m->majority.abstains = is_duplexed(m);
 }
 
@@ -249,6 +250,14 @@ bool mds_awaits_partner(const struct mds *m)
 bool mds_lacks_disk(const struct mds *m)
 {
     return m->lost_at.v != 0;
+}
+
+static void trace_abstention(const struct mds *m, bool begins, const char *why)
+{
+    if (mds_lacks_disk(m)) {
+        const struct event event = wiped_abstention(begins, why);
+        world_trace(m->world, &event);
+    }
 }
 
 static void store_leap(void *context, const struct msg *msg)
@@ -345,6 +354,8 @@ void mds_wall(struct mds *m, int64_t wall_offset_us)
 void mds_start(struct mds *m, struct instant now)
 {
     m->now = now;
+    trace_abstention(m, true, m->lost_why);
+
     if (!is_duplexed(m)) {
         if (mds_lacks_disk(m)) {
             leap(m, false);
@@ -614,6 +625,7 @@ void mds_link_down(struct mds *m, struct instant now, enum link link, struct pro
 void mds_stored(struct mds *m, struct instant now, uint64_t ticket)
 {
     if (m->leap_ticket != 0 && ticket >= m->leap_ticket) {
+        trace_abstention(m, false, "it has stored safe epochs and call keys");
         m->lost_at.v = 0;
     }
 

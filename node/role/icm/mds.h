@@ -87,6 +87,7 @@ struct mds {
 
     /* After the loss of its disk. */
     struct incarnation lost_at; /* this start; 0: the disk was kept, or the leap is on it */
+    const char *lost_why;       /* borrowed */
     uint64_t leap_ticket;       /* 0: it has not leapt yet */
 
     /* The pair. */
@@ -130,7 +131,7 @@ void mds_wall(struct mds *m, int64_t wall_offset_us);
 void mds_restore(struct mds *m, const struct msg *msg);
 /* Before mds_start: what was stored is gone, or is an old copy. `starts` must be above that of any
  * earlier start. */
-void mds_lose_disk(struct mds *m, struct incarnation starts);
+void mds_lose_disk(struct mds *m, struct incarnation starts, const char *why);
 void mds_start(struct mds *m, struct instant now);
 /* Stop waiting for the partner of a side that has lost its disk, on an operator's word. */
 void mds_release(struct mds *m, struct instant now);

@@ -8,6 +8,7 @@
 #include <inttypes.h>
 #include <stdbool.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
@@ -113,6 +114,21 @@ bool state_marker_exists(const char *dir, const char *what)
     char path[4096];
     int n = snprintf(path, sizeof path, "%s/%s", dir, what);
     return n > 0 && (size_t)n < sizeof path && access(path, F_OK) == 0;
+}
+
+bool state_marker_read(const char *dir, const char *what, char *ret_line, size_t size)
+{
+    char path[WHOLE_FILE_PATH_LEN];
+    char *text = NULL;
+    size_t length = 0;
+    snprintf(path, sizeof path, "%s/%s", dir, what);
+
+    ret_line[0] = '\0';
+    if (whole_file_read(path, &text, &length) == ERR_OK) {
+        snprintf(ret_line, size, "%.*s", (int)strcspn(text, "\n"), text);
+        free(text);
+    }
+    return state_marker_exists(dir, what);
 }
 
 void state_marker_clear(const char *dir, const char *what)

@@ -6,6 +6,7 @@
 #include "node/base/id.h"
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #define STATE_COUNT_FILE "incarnation"
 #define STATE_COUNT_MAX  (1u << 30) /* no process starts that often: a higher number is damage */
@@ -27,6 +28,8 @@ MUST_CHECK enum err state_count_set(const char *dir, struct incarnation incarnat
  * Errors   ERR_IO  not writable */
 MUST_CHECK enum err state_marker_set(const char *dir, const char *what);
 bool state_marker_exists(const char *dir, const char *what);
+/* The same, and its first line, which is empty if it has none or cannot be read. */
+bool state_marker_read(const char *dir, const char *what, char *ret_line, size_t size);
 /* Remove a marker, durably. After a failure, which is logged, the next start finds it again. */
 void state_marker_clear(const char *dir, const char *what);
 

@@ -1,6 +1,5 @@
 #include "cluster/judge/check/history/expected_service.h"
 
-#include "cluster/judge/check/history/outages.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -224,9 +223,8 @@ static uint64_t of_newest_era(const struct expected_service *p, uint64_t nodes)
 static uint64_t abstaining(const struct expected_service *p)
 {
     uint64_t nodes = 0;
-    PROC_SET_EACH (node, outages_wiped(p->h)) {
-        const struct event *vote = last_by(p->h, EVENT_RAFT_VOTE, node, p->at);
-        if (vote != NULL && event_raft_vote_ballot(vote) == BALLOT_NOT_VOTING) {
+    PROC_SET_EACH (node, design_nodes(p->h->topology)) {
+        if (history_abstains(p->h, node, p->at)) {
             nodes |= proc_set_of(node);
         }
     }

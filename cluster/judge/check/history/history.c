@@ -392,24 +392,38 @@ struct members history_members(const struct history *h, int64_t at)
     return newest != NULL ? members_in(newest) : members_first(h->topology);
 }
 
-/* Every configuration in the period needs a majority: during a membership change, both the old and
- * the new voters may be needed. */
-/* Whether the node has lost its disk, and no leader has given it a lease since. It cannot vote. */
-static bool is_empty(const struct history *h, struct proc_id node, int64_t at)
+/* Release 1.4.0 logged only the loss. It lasts until a lease, and while votes are refused. */
+static bool seems_to_abstain(const struct history *h, struct proc_id node, size_t end)
 {
-    const size_t end = history_from(h, at + 1);
-    const struct event *lease = history_last(h, EVENT_LEASE_GOT, node, end);
-
-    for (const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
-         start != NULL && (lease == NULL || start > lease);
-         start = history_last(h, EVENT_PROCESS_START, node, (size_t)(start - h->events))) {
-        if (wiped_is_start(start)) {
-            return true;
-        }
+    const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
+    while (start != NULL && !wiped_is_start(start)) {
+        start = history_last(h, EVENT_PROCESS_START, node, (size_t)(start - h->events));
     }
-    return false;
+    if (start == NULL) {
+        return false;
+    }
+
+    const struct event *lease = history_last(h, EVENT_LEASE_GOT, node, end);
+    const struct event *vote = history_last(h, EVENT_RAFT_VOTE, node, end);
+    return lease == NULL || lease < start ||
+           (vote != NULL && event_raft_vote_ballot(vote) == BALLOT_NOT_VOTING);
 }
 
+bool history_abstains(const struct history *h, struct proc_id node, int64_t at)
+{
+    const size_t end = history_from(h, at + 1);
+    const struct event *said = history_last(h, EVENT_ABSTAINS, node, end);
+    if (said == NULL) {
+        return seems_to_abstain(h, node, end);
+    }
+
+    /* A node that was released while it was down starts without a word. */
+    const struct event *start = history_last(h, EVENT_PROCESS_START, node, end);
+    return event_abstains_begins(said) && (start == NULL || start < said);
+}
+
+/* Every configuration in the period needs a majority: during a membership change, both the old and
+ * the new voters may be needed. */
 bool history_majority(const struct history *h, int64_t from, int64_t until)
 {
     const int64_t before = from - h->topology->timers.live_bound.us;
@@ -418,7 +432,7 @@ bool history_majority(const struct history *h, int64_t from, int64_t until)
 
     for (struct proc_id node = {1}; node.v <= h->topology->procs_n; node.v++) {
         if (history_kind(h, node) == PROC_NODE && connectivity_node_sound(h, node, from, until) &&
-            !is_empty(h, node, from)) {
+            !history_abstains(h, node, from)) {
             sound |= proc_set_of(node);
         }
     }

@@ -302,6 +302,8 @@ bool history_lacked_lease(const struct history *h, struct proc_id node, int64_t 
 
 /* The Raft members at `at`, by the newest configuration entry that any node held. */
 struct members history_members(const struct history *h, int64_t at);
+/* Whether the node has lost its log, and may not vote yet. */
+bool history_abstains(const struct history *h, struct proc_id node, int64_t at);
 /* Whether a majority of the voters was history_healthy, so that the registry could commit. */
 bool history_majority(const struct history *h, int64_t from, int64_t until);
 /* Whether a majority of the voters runs at `at`. */

@@ -396,7 +396,7 @@ uint64_t outages_wiped(const struct history *h)
 {
     uint64_t wiped = 0;
     for (size_t i = 0; i < h->events_n; i++) {
-        if (wiped_is_start(&h->events[i])) {
+        if (wiped_is_loss(&h->events[i])) {
             wiped |= proc_set_of(h->events[i].proc);
         }
     }

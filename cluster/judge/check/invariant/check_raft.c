@@ -120,6 +120,7 @@ void check_raft_2(const struct history *h, struct check_result *ret)
     bool corrupted[PROCS_MAX + 1] = {
         false}; /* its log was corrupted, so it may restart with an empty one */
     bool empty[PROCS_MAX + 1] = {false}; /* it starts without its log, or with an old one */
+    bool abstains[PROCS_MAX + 1] = {false};
     int64_t first_term = 0; /* an emptied node begins at most here: at 1, or with a carried state */
     uint64_t terms = 0;
     uint64_t indices = 0;
@@ -138,6 +139,10 @@ void check_raft_2(const struct history *h, struct check_result *ret)
         if (e->kind == EVENT_PROCESS_START) {
             applied[e->proc.v] = 0; /* a restart replays the log, but must keep the term */
             empty[e->proc.v] = empty[e->proc.v] || wiped_is_start(e);
+        } else if (e->kind == EVENT_ABSTAINS) {
+            /* A node repeats this at each start, but has lost its term only at the first. */
+            empty[e->proc.v] |= event_abstains_begins(e) && !abstains[e->proc.v];
+            abstains[e->proc.v] = event_abstains_begins(e);
         } else if (e->kind == EVENT_RAFT_EMPTY) {
             empty[e->proc.v] = true;
         } else if (e->kind == EVENT_RAFT_STATE) {

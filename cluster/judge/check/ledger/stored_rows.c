@@ -123,17 +123,23 @@ static bool was_replaced(const struct history *h, const struct place *sorted, si
     return found != NULL && found->recovery_key < event_tcd_stored_recovery_key(event);
 }
 
-/* The first start of the logger after it lost the disk with this row; NULL: it has kept that. */
-static const struct event *loss_after(const struct history *h, const struct event *stored)
+static const struct event *next_loss(const struct history *h, enum event_kind kind,
+                                     const struct event *stored)
 {
     const struct history *all = history_ending(h);
-    const struct event *start =
-        history_next(all, EVENT_PROCESS_START, stored->proc, history_from(all, stored->at.us));
-    while (start != NULL && !wiped_is_start(start)) {
-        start =
-            history_next(all, EVENT_PROCESS_START, stored->proc, (size_t)(start - all->events) + 1);
+    const struct event *e = history_next(all, kind, stored->proc, history_from(all, stored->at.us));
+    while (e != NULL && !wiped_is_loss(e)) {
+        e = history_next(all, kind, stored->proc, (size_t)(e - all->events) + 1);
     }
-    return start;
+    return e;
+}
+
+/* Where the logger first says that it has lost the database with this row; NULL: it has kept that.
+ * Release 1.4.0 said so only in its start. */
+static const struct event *loss_after(const struct history *h, const struct event *stored)
+{
+    const struct event *abstains = next_loss(h, EVENT_ABSTAINS, stored);
+    return abstains != NULL ? abstains : next_loss(h, EVENT_PROCESS_START, stored);
 }
 
 /* Whether the row went with its logger's disk, and the record survives. The logger then stores the

@@ -22,7 +22,7 @@ static struct replica *wipe(struct sim_cluster *c)
     c->nodes[WIPED].disk = sim_disk_new(1);
 
     assert_int_equal(sim_cluster_start(c, WIPED), ERR_OK);
-    replica_rejoin_begin(c->nodes[WIPED].replica);
+    replica_rejoin_begin(c->nodes[WIPED].replica, "a test took its disk");
     return c->nodes[WIPED].replica;
 }
 
@@ -55,6 +55,8 @@ TEST(test_replica_rejoin__it_elects_no_log_that_lacks_what_it_acknowledged)
     sim_cluster_settles(c);
     sim_cluster_run(c, 200);
     assert_false(replica_rejoin_abstains(wiped));
+    assert_int_equal(c->nodes[WIPED].traced[EVENT_ABSTAINS], 1);
+    assert_string_equal(c->nodes[WIPED].last[EVENT_ABSTAINS].text, "it has the log again");
     sim_cluster_kill(c, FIRST, false, true);
     assert_true(sim_cluster_until(c, sim_cluster_has_leader, 5000));
     sim_cluster_free(c);

@@ -628,6 +628,26 @@ TEST(test_check__raft_2_excuses_only_the_first_term_of_a_node_that_starts_empty)
     }
 }
 
+TEST(test_check__raft_2_lets_the_term_fall_only_when_a_node_begins_to_abstain)
+{
+    for (int starts = 1; starts <= 2; starts++) {
+        good_run_make();
+        for (int i = 0; i < starts; i++) {
+            const int64_t at = GOOD_RETURN + (60 + i) * GOOD_MS;
+            good_run_event(EVENT_ABSTAINS, GOOD_SUB1, at)->value = 1;
+
+            struct event *e = good_run_event(EVENT_RAFT_STATE, GOOD_SUB1, at + 1);
+            e->value = RAFT_STATE_FOLLOWER;
+            e->value2 = 2 - i;
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("RAFT-2")->verdict,
+                         starts == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__reg_1_catches_a_registration_of_an_era_that_is_over)
 {
     recover_and_register(200001);

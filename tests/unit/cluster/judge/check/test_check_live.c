@@ -234,6 +234,27 @@ TEST(test_check_live__a_node_without_its_log_makes_no_majority)
     }
 }
 
+/* As above, but sub2 says for itself that it abstains. */
+static void abstain_without_pub(void)
+{
+    begin();
+    good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", CUT);
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB1, CUT + S);
+    good_run_event(EVENT_LEASE_LOST, GOOD_SUB2, CUT + S);
+    good_run_event(EVENT_ABSTAINS, GOOD_SUB2, CUT - S)->value = 1;
+}
+
+TEST(test_check_live__a_node_is_excused_only_while_it_says_that_it_abstains)
+{
+    abstain_without_pub();
+    expect_by_design(EXPECTED_SERVICE_NO_MAJORITY);
+
+    abstain_without_pub();
+    good_run_event(EVENT_ABSTAINS, GOOD_SUB2, CUT - S / 2)->value = 0;
+    good_run_event(EVENT_RAFT_VOTE, GOOD_SUB2, CUT + S)->value = BALLOT_NOT_VOTING;
+    assert_int_equal(judged_by(check_live_2), VERDICT_FAIL);
+}
+
 TEST(test_check_live__a_leader_with_a_majority_need_not_give_way)
 {
     begin();

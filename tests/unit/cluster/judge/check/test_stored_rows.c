@@ -117,6 +117,31 @@ TEST(test_stored_rows__only_a_logger_that_lost_its_disk_stores_a_row_again_and_n
     release();
 }
 
+TEST(test_stored_rows__a_logger_that_abstains_has_lost_its_rows_unless_it_is_new)
+{
+    static const struct {
+        const char *why;
+        int64_t ordered;
+        uint64_t twice, gone;
+    } rows[] = {
+        {WIPED_WHY_NO_LOG, 0, 0, 0}, {WIPED_WHY_NEW, 0, 1, 0}, {WIPED_WHY_NO_LOG, -5, 0, 1}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        good_icm_begin("controller-fails");
+        struct history_leg *leg = good_run_talk(5001, 0x101, 15000 * GOOD_MS, 28000 * GOOD_MS);
+        store_other_row(leg, leg->call, rows[i].ordered);
+
+        struct event *e = good_run_event(EVENT_ABSTAINS, GOOD_ICMB, 29500 * GOOD_MS);
+        e->value = 1;
+        snprintf(e->text, sizeof e->text, "%s", rows[i].why);
+        compare();
+
+        assert_int_equal(stored.twice, rows[i].twice);
+        assert_int_equal(stored.gone_n, rows[i].gone);
+        release();
+    }
+}
+
 TEST(test_stored_rows__a_record_may_be_delivered_again_only_after_a_lost_disk)
 {
     const struct proc_id sides[] = {GOOD_PGA, GOOD_PGB};

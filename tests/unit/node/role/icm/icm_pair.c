@@ -310,7 +310,7 @@ void pair_start_side(struct pair *p, struct proc_id side)
 
     s->starts++;
     if (s->wiped) {
-        mds_lose_disk(&s->mds, (struct incarnation){s->starts});
+        mds_lose_disk(&s->mds, (struct incarnation){s->starts}, "a test took its disk");
         s->wiped = false;
     }
 
