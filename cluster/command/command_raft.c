@@ -13,6 +13,7 @@
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/doubt.h"
 #include "node/base/proc_set.h"
 
 #include <stdio.h>
@@ -188,7 +189,8 @@ static int snapshot(struct view *s, const struct options *o)
         if (tick_now_us() > until_us) {
             char next[NAME_LEN + 16];
             snprintf(next, sizeof next, "rehome logs %s", topology_name(t, node));
-            return outcome_error(OUTCOME_TIMEOUT, next, "%s has not stored the snapshot in time",
+            return outcome_error(OUTCOME_TIMEOUT, next,
+                                 "%s has not stored the snapshot in time; " DOUBT_WORDS,
                                  topology_name(t, node));
         }
         tick_sleep_ms(POLL_MS);

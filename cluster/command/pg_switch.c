@@ -5,6 +5,7 @@
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
+#include "node/base/doubt.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,8 +35,8 @@ static int wait_until_active(const struct view *s, struct proc_id side)
     while (tick_now_us() < until_us && !tick_interrupted()) {
         const struct operator_ask *ask = operator_ask_one(s->client, side, &question, ORDER_MS);
         if (ask->err != ERR_OK) {
-            return outcome_error(OUTCOME_UNREACHABLE, "rehome pg", "%s no longer answers",
-                                 topology_name(t, side));
+            return outcome_error(OUTCOME_UNREACHABLE, "rehome pg",
+                                 "%s no longer answers; " DOUBT_WORDS, topology_name(t, side));
         }
         if (ask->answer.op_pg_status.active) {
             return OUTCOME_DONE;
@@ -44,7 +45,7 @@ static int wait_until_active(const struct view *s, struct proc_id side)
     }
 
     return outcome_error(tick_interrupted() ? OUTCOME_INTERRUPTED : OUTCOME_TIMEOUT, "rehome pg",
-                         "%s is not active yet", topology_name(t, side));
+                         "%s is not active yet; " DOUBT_WORDS, topology_name(t, side));
 }
 
 int pg_switch_run(const struct options *o, const struct view *s)

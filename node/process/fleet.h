@@ -28,6 +28,7 @@ struct fleet_wait {
     struct agent_id agent;
     enum agent_request request;
     bool closed;  /* the request waits for an open desktop */
+    bool asked;   /* it has gone to a PG side at least once */
     bool no_wait; /* answer as soon as the request is sent */
     struct instant until;
 };

@@ -1,5 +1,6 @@
 #include "node/process/fleet_order.h"
 
+#include "node/base/doubt.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/process/fleet_op.h"
@@ -62,7 +63,10 @@ void fleet_order_tick(struct fleet *f)
             continue;
         }
 
-        if (w->closed) {
+        if (w->closed && w->asked) {
+            finish(f, w, REASON_NOT_ACTIVE, 0,
+                   "the desktop closed after the request; " DOUBT_WORDS);
+        } else if (w->closed) {
             finish(f, w, REASON_NOT_ACTIVE, 0, "no side has a desktop open for this agent");
         } else {
             finish(f, w, REASON_TIMEOUT, 0, "the effect was not seen in time");
@@ -86,6 +90,13 @@ static bool reached(enum key key, enum leg state)
            ((key == KEY_ANSWER || key == KEY_CONFERENCE_COMPLETE) && state == LEG_CONNECTED);
 }
 
+/* Whether a leg ended with its node, which may have executed a key without telling the phone. */
+static bool is_cut_off(enum reason reason)
+{
+    return reason == REASON_NODE_LOST || reason == REASON_SERVICE_LOST ||
+           reason == REASON_DROPPED_IN_SETUP;
+}
+
 /* Finish a key press whose leg has ended. For a transfer, that end is the expected effect. */
 static void finish_ended(struct fleet *f, struct fleet_wait *w, const struct notice *n)
 {
@@ -96,7 +107,8 @@ static void finish_ended(struct fleet *f, struct fleet_wait *w, const struct not
 
     bool is_transfer = w->key == KEY_TRANSFER_COMPLETE || w->key == KEY_TRANSFER_BLIND;
     bool succeeded = is_transfer && n->reason == REASON_TRANSFERRED;
-    finish(f, w, succeeded ? REASON_NONE : n->reason, n->call.v, "");
+    finish(f, w, succeeded ? REASON_NONE : n->reason, n->call.v,
+           is_cut_off(n->reason) ? DOUBT_WORDS : "");
 }
 
 /* The phone's simulated user and its agent press no key until the phone is idle again. */
@@ -171,7 +183,7 @@ void fleet_order_notice(struct fleet *f, const struct notice *n)
         } else if (n->kind == NOTICE_ENDED) {
             finish_ended(f, w, n);
         } else if (n->kind == NOTICE_PRESERVED) {
-            finish(f, w, REASON_PRESERVED, n->call.v, "");
+            finish(f, w, REASON_PRESERVED, n->call.v, DOUBT_WORDS);
         }
     }
 }
@@ -246,8 +258,7 @@ void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op
         explain_phone_refusal(p, reason, text);
         if (reason == REASON_NONE && !answer_now) {
             reason = REASON_FULL;
-            snprintf(text, sizeof text,
-                     "it was sent, but too many requests are pending to follow it");
+            snprintf(text, sizeof text, "too many requests are pending to follow it; " DOUBT_WORDS);
         }
         fleet_op_done(f, peer, c->id, reason, call, text);
     }
@@ -322,6 +333,7 @@ static void send_request(struct fleet *f, struct fleet_wait *w, struct agent *a)
 {
     bool asked = false;
     enum reason reason = agent_request(a, &f->agent_env, f->now, w->request, &asked);
+    w->asked = w->asked || asked;
     w->closed = reason == REASON_NOT_ACTIVE;
     if (w->closed) {
         return;

@@ -8,4 +8,5 @@ rehome_library(operator
     USES host)
 
 rehome_test(call_traffic USES operator breaking)
+rehome_test(operator USES operator breaking)
 rehome_test(tail USES operator)

@@ -1,5 +1,6 @@
 #include "cluster/lab/operator/call_traffic.h"
 
+#include "node/base/design.h"
 #include "node/base/plural.h"
 
 #include <stdio.h>
@@ -14,10 +15,15 @@ int call_traffic_set(struct operator_client *o, const struct cluster *c, bool on
     m.op_command.value = on ? t->traffic.agent_calls_mps : 0;
     snprintf(m.op_command.to, sizeof m.op_command.to, "%u", on ? t->traffic.phone_calls_mps : 0);
 
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        if (t->procs[i].kind == PROC_FLEET) {
-            TRY(operator_order_retrying(o, (struct proc_id){(uint16_t)(i + 1)}, &m, ORDER_MS));
+    struct proc_id last = {0};
+    PROC_SET_EACH (fleet, design_kind(t, PROC_FLEET)) {
+        const int code = operator_order_retrying(o, fleet, &m, ORDER_MS);
+        if (code != OUTCOME_DONE && proc_id_some(last)) {
+            outcome_progress("The fleets up to %s have %s their calls.", topology_name(t, last),
+                             on ? "resumed" : "stopped");
         }
+        TRY(code);
+        last = fleet;
     }
     return OUTCOME_DONE;
 }

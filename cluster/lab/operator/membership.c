@@ -4,6 +4,7 @@
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/doubt.h"
 #include "node/base/raft_timers.h"
 
 #include <signal.h>
@@ -82,10 +83,12 @@ int membership_change(struct operator_client *o, const struct cluster *c,
     const int64_t until_us = tick_now_us() + (int64_t)CHANGE_MS * 1000 * slowdown_of(t);
     enum reason reason = REASON_BUSY;
     const char *why = "";
+    bool begun = false; /* a leader may have appended a step, which the next one may commit */
     status_poll_run(o, c, ASK_MS, s);
 
     for (int64_t busy_us = tick_now_us(); tick_now_us() < until_us && !tick_interrupted();) {
         reason = ask_leader(o, s, change, &why);
+        begun = begun || (proc_id_some(s->leader) && reason == REASON_BUSY);
         survey_again(o, c, change, s);
         if (reason == REASON_BUSY) {
             busy_us = tick_now_us();
@@ -110,10 +113,13 @@ int membership_change(struct operator_client *o, const struct cluster *c,
     } else if (code == OUTCOME_NO) {
         next = "rehome raft members; add or promote another node first";
     }
-    return outcome_error(code, next, "%s is a %s, and did not become a %s: %s",
+
+    /* A leader that refuses has no change under way. */
+    const bool in_doubt = begun && code != OUTCOME_NO;
+    return outcome_error(code, next, "%s is a %s, and did not become a %s: %s%s",
                          topology_name(t, change->node),
                          membership_text(members_of(s->members, change->node)),
-                         membership_text(change->wanted), why);
+                         membership_text(change->wanted), why, in_doubt ? "; " DOUBT_WORDS : "");
 }
 
 /* -- The faults `remove` and `replace`. -- */

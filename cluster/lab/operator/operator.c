@@ -5,6 +5,7 @@
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/doubt.h"
 #include "node/runtime/driver.h"
 #include "node/runtime/os/log.h"
 
@@ -346,21 +347,41 @@ const struct operator_ask *operator_ask_one(struct operator_client *o, struct pr
     return &o->one;
 }
 
-/* Turn the answer to an order into an exit code, and print any error. `late` is the code for no
- * answer in time. */
-static int outcome_of_answer(const struct operator_client *o, const struct operator_ask *ask,
-                             enum outcome late, struct msg_op_done *ret_done)
+/* Whether the question of the last operator_ask_one has left. Another transport sends at once to a
+ * process that runs. */
+static bool was_sent(const struct operator_client *o)
+{
+    return o->way != NULL ? o->one.err != ERR_UNKNOWN : o->sent[0];
+}
+
+static bool is_answered(const struct operator_ask *ask)
+{
+    return ask->err == ERR_OK && ask->answer.kind == MSG_OP_DONE;
+}
+
+/* Print the error of an order without an answer. One that was sent may have taken effect: a leader
+ * that dies has perhaps passed the write on, and a hung process executes it when it wakes. */
+static int outcome_of_silence(const struct operator_client *o, const struct operator_ask *ask,
+                              bool sent)
 {
     const char *name = topology_name(o->topology, ask->to);
-    const struct msg_op_done *done = &ask->answer.op_done;
+    if (ask->err == ERR_UNKNOWN && sent) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                             "%s ended before it answered; " DOUBT_WORDS, name);
+    }
     if (ask->err == ERR_UNKNOWN) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", name);
     }
-    if (ask->err != ERR_OK || ask->answer.kind != MSG_OP_DONE) {
-        return late == OUTCOME_DONE
-                   ? OUTCOME_DONE
-                   : outcome_error(late, "rehome status", "%s did not answer in time", name);
-    }
+    return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not answer in time; %s", name,
+                         sent ? DOUBT_WORDS : "the order was not sent");
+}
+
+/* Turn the answer to an order into an exit code, and print any error. */
+static int outcome_of_answer(const struct operator_client *o, const struct operator_ask *ask,
+                             struct msg_op_done *ret_done)
+{
+    const char *name = topology_name(o->topology, ask->to);
+    const struct msg_op_done *done = &ask->answer.op_done;
     if (done->reason == REASON_NONE) {
         if (ret_done != NULL) {
             *ret_done = *done;
@@ -375,30 +396,42 @@ static int outcome_of_answer(const struct operator_client *o, const struct opera
         return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)", name, done->text,
                              reason_text(reason));
     }
-    return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)%s%s", name, reason_meaning(reason),
-                         reason_text(reason), more ? ": " : "", more ? done->text : "");
+
+    /* A process that stops waiting for the effect does not take the order back. */
+    return outcome_error(outcome_of(reason), NULL, "%s: %s (%s)%s%s%s", name,
+                         reason_meaning(reason), reason_text(reason), more ? ": " : "",
+                         more ? done->text : "", reason == REASON_TIMEOUT ? "; " DOUBT_WORDS : "");
 }
 
 int operator_order(struct operator_client *o, struct proc_id to, const struct msg *command,
                    uint32_t timeout_ms, struct msg_op_done *ret_done)
 {
-    return outcome_of_answer(o, operator_ask_one(o, to, command, timeout_ms), OUTCOME_TIMEOUT,
-                             ret_done);
+    const struct operator_ask *ask = operator_ask_one(o, to, command, timeout_ms);
+    if (!is_answered(ask)) {
+        return outcome_of_silence(o, ask, was_sent(o));
+    }
+    return outcome_of_answer(o, ask, ret_done);
 }
 
 int operator_order_retrying(struct operator_client *o, struct proc_id to, const struct msg *command,
                             uint32_t timeout_ms)
 {
     const struct operator_ask *ask = operator_ask_one(o, to, command, timeout_ms);
+    bool sent = was_sent(o);
     for (uint32_t n = 1; n < TRIES_MAX && ask->err == ERR_TIMEOUT && !tick_interrupted(); n++) {
         ask = operator_ask_one(o, to, command, timeout_ms);
+        sent = sent || was_sent(o);
     }
-    return outcome_of_answer(o, ask, OUTCOME_TIMEOUT, NULL);
+
+    return is_answered(ask) ? outcome_of_answer(o, ask, NULL) : outcome_of_silence(o, ask, sent);
 }
 
 int operator_send(struct operator_client *o, struct proc_id to, const struct msg *command,
                   uint32_t notice_ms, struct msg_op_done *ret_done)
 {
-    return outcome_of_answer(o, operator_ask_one(o, to, command, notice_ms), OUTCOME_DONE,
-                             ret_done);
+    const struct operator_ask *ask = operator_ask_one(o, to, command, notice_ms);
+    if (ask->err == ERR_UNKNOWN) {
+        return outcome_of_silence(o, ask, was_sent(o));
+    }
+    return is_answered(ask) ? outcome_of_answer(o, ask, ret_done) : OUTCOME_DONE;
 }
