@@ -145,6 +145,11 @@ static void check_report_options(const struct options *o)
         exit(outcome_error(OUTCOME_USAGE, "rehome report --replay --fault 1",
                            "--from, --until and --fault choose the part of a run for --replay"));
     }
+    if (output != NULL && strlen(output) >= WORKDIR_PATH_MAX) {
+        exit(outcome_error(OUTCOME_EXISTS, "take a shorter path",
+                           "cannot write a file whose path has more than %d bytes",
+                           WORKDIR_PATH_MAX - 1));
+    }
 }
 
 const struct options_spec command_report_spec = {
@@ -209,7 +214,7 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
     comparison_write(out_file_begin(&page),
                      (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
     if (output != NULL) {
-        snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s", WORKDIR_PATH_MAX - 16, output);
+        snprintf(ret_path, WORKDIR_PATH_MAX, "%s", output);
     } else {
         snprintf(ret_path, WORKDIR_PATH_MAX, "%.*s/against.html", WORKDIR_PATH_MAX - 16,
                  runs[0].folder);

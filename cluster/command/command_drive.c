@@ -173,6 +173,16 @@ static int no_such_number(const char *what, const char *text, const struct topol
                          "there is no %s '%s'; the nearest name is '%s'", what, text, near.best);
 }
 
+/* A target need not exist, but an order must have room for it. */
+static void check_number(const char *text)
+{
+    if (strlen(text) >= NUMBER_LEN) {
+        exit(outcome_error(OUTCOME_USAGE, NULL,
+                           "'%s' is too long for a number, which has at most %d digits", text,
+                           NUMBER_LEN - 1));
+    }
+}
+
 static const struct word *key;
 static struct phone_account_options account;
 static bool stay;
@@ -191,8 +201,8 @@ static void read_key(const struct options *o)
         exit(outcome_error(OUTCOME_USAGE, NULL, "%s %s", key->word,
                            key->argument ? "needs a number" : "takes no number"));
     }
-    if (number && strlen(o->args[2]) >= NUMBER_LEN) {
-        exit(outcome_error(OUTCOME_USAGE, NULL, "'%s' is too long for a number", o->args[2]));
+    if (number) {
+        check_number(o->args[2]);
     }
     if (stay && key->value != KEY_DIAL) {
         exit(outcome_error(OUTCOME_USAGE, "rehome phone 1200 dial 1201 --stay",
@@ -290,8 +300,8 @@ int command_phone(const struct options *o, struct view *s)
                              "%s is a SIP phone: press the button on the phone itself", number);
     }
 
-    snprintf(command.number, sizeof command.number, "%.23s", number);
-    snprintf(command.to, sizeof command.to, "%.23s", to);
+    snprintf(command.number, sizeof command.number, "%s", number);
+    snprintf(command.to, sizeof command.to, "%s", to);
     if (proc_id_some(fleet)) {
         send_command(s, fleet, &command, true, &answer);
     } else {
@@ -554,6 +564,9 @@ int command_config(const struct options *o, struct view *s)
 static void check_forward(const struct options *o)
 {
     check_reading(o, o->args_n < 2, "rehome forward 1005 --node sub2 --read local");
+    if (o->args_n == 2) {
+        check_number(o->args[1]);
+    }
 }
 
 const struct options_spec command_forward_spec = {
@@ -581,8 +594,8 @@ static int write_forward(const struct options *o, struct view *s)
     char undo[FAULTS_TEXT_LEN] = "";
 
     outcome_need(cluster_view_node(s, reading.node, &where));
-    snprintf(command.number, sizeof command.number, "%.23s", number);
-    snprintf(command.to, sizeof command.to, "%.23s", to);
+    snprintf(command.number, sizeof command.number, "%s", number);
+    snprintf(command.to, sizeof command.to, "%s", to);
     struct msg_op_done was = write_at(s, where, &command, !o->no_wait);
 
     snprintf(what, sizeof what, "%scalls to %s go to %s",

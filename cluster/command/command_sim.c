@@ -388,6 +388,11 @@ static uint32_t read_only(const char *text)
     char word[16];
     while (*text != '\0') {
         size_t len = strcspn(text, ",");
+        if (len >= sizeof word) {
+            exit(outcome_error(OUTCOME_USAGE, NULL, "--only: '%.*s' is too long for a number",
+                               (int)len, text));
+        }
+
         snprintf(word, sizeof word, "%.*s", (int)len, text);
         only |= 1u << (options_number("--only", word, 1, CHAOS_DRAW_SEED_FAULTS_MAX) - 1);
         text += len;

@@ -20,6 +20,11 @@
 static const char *take_word(const char *text, char ret[NEAREST_LEN])
 {
     size_t length = strcspn(text, ",");
+    if (length >= NEAREST_LEN) {
+        exit(outcome_error(OUTCOME_USAGE, "for example --at-most pg_active_ms=1000",
+                           "'%.*s' is too long for a bound", (int)length, text));
+    }
+
     snprintf(ret, NEAREST_LEN, "%.*s", (int)length, text);
     return text[length] == ',' ? text + length + 1 : text + length;
 }

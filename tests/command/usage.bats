@@ -334,3 +334,21 @@ destroy|down --destroy
 sweep list|sweep --help
 END
 }
+
+@test "an argument that is too long is refused, and not cut" {
+    cd "$BATS_TEST_TMPDIR"
+    digits=123456789012345678901234
+    zeros=$(printf '0%.0s' {1..60})
+    path=$(printf 'folder/%.0s' {1..150})
+
+    run -64 "$REHOME" forward 1001 "$digits"
+    [[ "$output" == *"'$digits' is too long for a number, which has at most 23 digits"* ]]
+    run -64 "$REHOME" phone 1001 dial "$digits"
+    run -64 "$REHOME" slow "sub1 / rest" --loss "${zeros:0:14}12%"
+    run -64 "$REHOME" sim --seeds 7 --only "${zeros:0:14}12"
+    run -64 "$REHOME" scenario run subscriber-fails --backend sim --at-most "pg_active_ms=${zeros}1000"
+    run -73 "$REHOME" report --lessons -o "${path}x.html"
+    [[ "$output" == *"more than 1023 bytes"* ]]
+    run -73 "$REHOME" scenario run subscriber-fails --backend sim --report "$path"
+    [ ! -e folder ]
+}

@@ -60,6 +60,9 @@ static bool read_amount(const char *text, enum unit unit, int64_t *ret)
     char number[FAULT_PARAMS_LEN];
     uint32_t thousandths = 0;
     size_t n = strspn(text, "0123456789.");
+    if (n >= sizeof number) {
+        return false;
+    }
     snprintf(number, sizeof number, "%.*s", (int)n, text);
 
     for (size_t i = 0; i < sizeof endings / sizeof endings[0]; i++) {

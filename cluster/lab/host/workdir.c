@@ -73,7 +73,12 @@ int workdir_find(struct workdir *ret)
 static int make_folder(const char *path, mode_t mode)
 {
     char part[WORKDIR_PATH_MAX];
-    snprintf(part, sizeof part, "%s", path);
+    if (snprintf(part, sizeof part, "%s", path) >= (int)sizeof part) {
+        return outcome_error(OUTCOME_EXISTS, "take a shorter path",
+                             "cannot create a folder whose path has more than %zu bytes",
+                             sizeof part - 1);
+    }
+
     for (char *p = part + 1;; p++) {
         if (*p != '/' && *p != '\0') {
             continue;

@@ -248,7 +248,11 @@ static int plan_figures(struct sweep *s)
     }
 
     char keys[EXPERIMENT_TEXT_LEN];
-    snprintf(keys, sizeof keys, "%s", s->ask.figures);
+    if (snprintf(keys, sizeof keys, "%s", s->ask.figures) >= (int)sizeof keys) {
+        return outcome_error(OUTCOME_USAGE, "name fewer figures",
+                             "the list of figures is too long");
+    }
+
     s->figures_n = 0;
     for (char *rest = keys; rest != NULL;) {
         TRY(add_figure(s, strsep(&rest, ",")));
