@@ -236,10 +236,10 @@ enum err topology_scale_apply(struct raw_topology *raw, const struct topology_ch
         raw->raft->snapshot_every = change->snapshot_every;
         raw->raft->snapshot_keeps = 0;
     }
-    if (change->fickle_percent != 0) {
+    if (change->fickle_percent != NULL) {
         free(raw->traffic.fickle_percent);
         raw->traffic.fickle_percent = memory_new(1, sizeof *raw->traffic.fickle_percent);
-        *raw->traffic.fickle_percent = change->fickle_percent;
+        *raw->traffic.fickle_percent = *change->fickle_percent;
     }
     if (change->seed_set) {
         raw->traffic.seed = change->seed;

@@ -55,7 +55,8 @@ static void put_scalar(FILE *out, const cyaml_schema_value_t *v, const char *at)
     }
 }
 
-static bool is_left_out(const cyaml_schema_field_t *k, const char *data)
+static bool is_left_out(const cyaml_schema_field_t *k, const char *data,
+                        yaml_print_keeps_zero *keeps)
 {
     if ((k->value.flags & CYAML_FLAG_OPTIONAL) == 0) {
         return false;
@@ -66,7 +67,7 @@ static bool is_left_out(const cyaml_schema_field_t *k, const char *data)
         return data[k->data_offset] == 0;
     }
     const uint32_t offset = type == CYAML_SEQUENCE ? k->count_offset : k->data_offset;
-    return number_at(data + offset) == 0;
+    return number_at(data + offset) == 0 && !keeps(k->key, data);
 }
 
 static const char *items_of(const cyaml_schema_field_t *k, const char *data)
@@ -92,11 +93,12 @@ static void put_value(FILE *out, const cyaml_schema_field_t *k, const char *data
     fputc(']', out);
 }
 
-static void put_entry(FILE *out, const cyaml_schema_field_t *fields, const char *data)
+static void put_entry(FILE *out, const cyaml_schema_field_t *fields, const char *data,
+                      yaml_print_keeps_zero *keeps)
 {
     const char *before = "\n  - {";
     for (const cyaml_schema_field_t *k = fields; k->key != NULL; k++) {
-        if (!is_left_out(k, data)) {
+        if (!is_left_out(k, data, keeps)) {
             fprintf(out, "%s%s: ", before, k->key);
             put_value(out, k, data);
             before = ", ";
@@ -105,24 +107,26 @@ static void put_entry(FILE *out, const cyaml_schema_field_t *fields, const char 
     fputc('}', out);
 }
 
-static void put_entries(FILE *out, const cyaml_schema_field_t *k, const char *data)
+static void put_entries(FILE *out, const cyaml_schema_field_t *k, const char *data,
+                        yaml_print_keeps_zero *keeps)
 {
     for (size_t i = 0; i < number_at(data + k->count_offset); i++) {
         put_entry(out, k->value.sequence.entry->mapping.fields,
-                  items_of(k, data) + i * k->value.data_size);
+                  items_of(k, data) + i * k->value.data_size, keeps);
     }
 }
 
-void yaml_print_mapping(FILE *out, const cyaml_schema_value_t *schema, const void *data)
+void yaml_print_mapping(FILE *out, const cyaml_schema_value_t *schema, const void *data,
+                        yaml_print_keeps_zero *keeps)
 {
     for (const cyaml_schema_field_t *k = schema->mapping.fields; k->key != NULL; k++) {
-        if (is_left_out(k, data)) {
+        if (is_left_out(k, data, keeps)) {
             continue;
         }
 
         fprintf(out, "%s:", k->key);
         if (k->value.type == CYAML_SEQUENCE && k->value.sequence.entry->type == CYAML_MAPPING) {
-            put_entries(out, k, data);
+            put_entries(out, k, data, keeps);
         } else {
             fputc(' ', out);
             put_value(out, k, data);

@@ -98,7 +98,7 @@ s/phone_calls_per_second: [0-9.]+/phone_calls_per_second: many/|is not a number 
 s/^seed: 1/topology: small/|has both 'topology' and 'site'
 /^site:/,/}$/d|has no 'topology'
 s/^seed: 1/seed: -1/|is not a whole number
-s/^lookups: 4/lookups: 101/|lookups must be from 1 to 100
+s/^lookups: 4/lookups: 101/|lookups must be from 0 to 100
 s/target: sub2/target: sub3/|no process or role 'sub3'
 s/fault: crash/fault: slow, latency: 1ms, sides: pub \/ rest/|takes no field 'target'
 END

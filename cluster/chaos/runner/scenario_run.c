@@ -200,7 +200,7 @@ static int start(struct run *r)
     up.change.partition = o->scenario->partition;
     up.change.witness = scenario_needs_witness(o->scenario);
     up.change.snapshot_every = o->scenario->snapshot_every;
-    up.change.fickle_percent = o->scenario->fickle_percent;
+    up.change.fickle_percent = scenario_fickle(o->scenario);
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
 

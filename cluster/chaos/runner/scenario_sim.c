@@ -270,7 +270,7 @@ static int load(struct scenario_sim *s)
     const struct scenario_sim_options *o = s->options;
     if (o->topology == NULL && scenario_has_site(o->scenario)) {
         scenario_topology(&o->scenario->site, o->profile, &s->cluster.topology);
-        if (o->scenario->site.traffic_seed == 0) {
+        if (o->scenario->site.traffic_seed == 0 && !o->scenario->site.traffic_seed_given) {
             s->cluster.topology.traffic.seed = o->seed;
         }
         if (o->scenario->snapshot_every != 0) {
@@ -288,7 +288,7 @@ static int load(struct scenario_sim *s)
                                      .seed = o->seed,
                                      .seed_set = true,
                                      .snapshot_every = o->scenario->snapshot_every,
-                                     .fickle_percent = o->scenario->fickle_percent,
+                                     .fickle_percent = scenario_fickle(o->scenario),
                                      .partition = o->scenario->partition,
                                      .witness = scenario_needs_witness(o->scenario)};
     const char *name = o->topology != NULL ? o->topology : o->scenario->topology;

@@ -265,7 +265,8 @@ struct scenario_site {
     uint32_t nodes; /* 0: the scenario names a topology instead */
     uint32_t pg_pairs, controllers, fleets, groups, phones, sip_phones, agents, gateways;
     char agent_calls_per_second[NAME_LEN], phone_calls_per_second[NAME_LEN];
-    uint64_t traffic_seed;   /* 0: the seed of the run */
+    uint64_t traffic_seed; /* 0: the seed of the run, unless the file says 0 */
+    bool traffic_seed_given;
     uint32_t snapshot_every; /* entries of the log; 0: the default */
     bool islands;            /* the policy `partition` */
     uint32_t cti_clients;    /* all-events clients of each PG pair; 0: no CTI Server */
@@ -320,14 +321,16 @@ struct scenario {
     uint32_t faults_count;
     bool lose_quorum;        /* the faults may affect a majority of the nodes */
     bool exact;              /* its times are kept to the microsecond (nemesis.h) */
-    uint32_t lookups;        /* registry lookups a second, for REG-3; 0: the default */
-    uint32_t writes;         /* of the workload, a second; 0: the default */
+    uint32_t lookups;        /* registry lookups a second, for REG-3 */
+    uint32_t writes;         /* of the workload, a second */
     uint32_t reads;          /* the same, on a schedule */
     enum scenario_read read; /* their kind, and that of the steps; NONE: linearizable */
     char client_timeout[FAULT_PARAMS_LEN]; /* of the workload; "": the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;
-    uint32_t fickle_percent; /* replaces that of the topology's traffic, unless it is 0 */
+    uint32_t fickle_percent; /* replaces that of the topology's traffic */
+    /* Whether the file has these fields. A 0 that it does not have stands for the default. */
+    bool lookups_given, writes_given, fickle_given;
     /* What a person did in the classroom, in the order of time. The steps above end where the first
      * action begins. */
     struct scenario_step *actions;
@@ -375,7 +378,7 @@ static inline const char *scenario_seed(const struct scenario *s)
 /* Each lookup adds an entry to the log, so a log that someone studies gets none by default. */
 static inline uint32_t scenario_lookups(const struct scenario *s)
 {
-    if (s->lookups != 0) {
+    if (s->lookups != 0 || s->lookups_given) {
         return s->lookups;
     }
     return s->raft_trace ? 0 : SCENARIO_LOOKUPS;
@@ -384,10 +387,16 @@ static inline uint32_t scenario_lookups(const struct scenario *s)
 /* An exact scenario must repeat its history, so it gets no writes by default. */
 static inline uint32_t scenario_writes(const struct scenario *s)
 {
-    if (s->writes != 0) {
+    if (s->writes != 0 || s->writes_given) {
         return s->writes;
     }
     return s->faults_count > 0 && !s->exact ? SCENARIO_WRITES : 0;
+}
+
+/* NULL if the topology's share of fickle people stays. */
+static inline const uint32_t *scenario_fickle(const struct scenario *s)
+{
+    return s->fickle_percent != 0 || s->fickle_given ? &s->fickle_percent : NULL;
 }
 
 struct scenario_all {

@@ -486,8 +486,8 @@ static void judge_delay(struct yaml_file *f, const char *key, const char *time)
 
 static void judge_rate(struct yaml_file *f, const char *key, uint32_t rate, uint32_t most)
 {
-    if (has_key(f, key) && (rate == 0 || rate > most)) {
-        yaml_file_complain(f, yaml_file_at(f, "%s", key), NULL, "%s must be from 1 to %u", key,
+    if (rate > most) {
+        yaml_file_complain(f, yaml_file_at(f, "%s", key), NULL, "%s must be from 0 to %u", key,
                            most);
     }
 }
@@ -567,6 +567,15 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     return f->faults == 0 ? ERR_OK : ERR_INVALID;
 }
 
+/* For these numbers, 0 differs from the default. */
+static void note_given(struct yaml_file *f, struct scenario *s)
+{
+    s->lookups_given = has_key(f, "lookups");
+    s->writes_given = has_key(f, "writes");
+    s->fickle_given = has_key(f, "fickle_percent");
+    s->site.traffic_seed_given = yaml_file_at(f, "site.traffic_seed") != yaml_file_at(f, "site");
+}
+
 static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret)
 {
     void *data = NULL;
@@ -581,6 +590,7 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
         complete(data);
     }
     if (err == ERR_OK) {
+        note_given(f, data);
         err = judge(f, data);
     }
 
@@ -631,13 +641,26 @@ enum err scenario_file_parse(const char *path, const char *text, FILE *complaint
     return take(&f, err, ret);
 }
 
+/* `mapping` is the step for "count", and the scenario for the other keys. */
+static bool keeps_zero(const char *key, const void *mapping)
+{
+    if (strcmp(key, "count") == 0) {
+        return scenario_steps_has_count(mapping);
+    }
+
+    const struct scenario *s = mapping;
+    return (strcmp(key, "lookups") == 0 && s->lookups_given) ||
+           (strcmp(key, "writes") == 0 && s->writes_given) ||
+           (strcmp(key, "fickle_percent") == 0 && s->fickle_given);
+}
+
 void scenario_file_print(FILE *out, const struct scenario *s)
 {
-    yaml_print_mapping(out, &head_schema, s);
+    yaml_print_mapping(out, &head_schema, s, keeps_zero);
     if (scenario_has_site(s)) {
         scenario_site_print(out, &s->site);
     }
-    yaml_print_mapping(out, &tail_schema, s);
+    yaml_print_mapping(out, &tail_schema, s, keeps_zero);
 }
 
 void scenario_file_free(struct scenario **scenario)

@@ -90,7 +90,7 @@ void scenario_site_print(FILE *out, const struct scenario_site *site)
     if (site->islands) {
         fputs(", islands: true", out);
     }
-    if (site->traffic_seed != 0) {
+    if (site->traffic_seed != 0 || site->traffic_seed_given) {
         fprintf(out, ", traffic_seed: %" PRIu64, site->traffic_seed);
     }
     if (site->snapshot_every != 0) {

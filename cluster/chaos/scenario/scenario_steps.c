@@ -101,6 +101,11 @@ const char *scenario_steps_text(const struct scenario_step *step)
     return step->text[0] != '\0' ? step->text : scenario_steps_word(step);
 }
 
+bool scenario_steps_has_count(const struct scenario_step *step)
+{
+    return (musts[step->step] & SCENARIO_FIELD_COUNT) != 0;
+}
+
 static uint32_t count_choices(const struct scenario_step *step)
 {
     uint32_t n = 1;
@@ -191,7 +196,9 @@ static void judge_fields(const struct place *p)
     }
 
     judge_duration(p, "within", step->within);
-    judge_duration(p, "by", step->by);
+    if (step->step != SCENARIO_LOOK_ON || scenario_entries_us(step->by) != 0) {
+        judge_duration(p, "by", step->by);
+    }
     judge_service(p->file, p->list, p->i, step->how, step->service);
 
     if (step->step == SCENARIO_FLAP && step->count == 0) {

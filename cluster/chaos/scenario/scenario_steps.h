@@ -21,6 +21,8 @@ struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const stru
 const char *scenario_steps_word(const struct scenario_step *step);
 /* The step's text, or else its word. */
 const char *scenario_steps_text(const struct scenario_step *step);
+/* Whether a step of this kind needs the field `count`. */
+bool scenario_steps_has_count(const struct scenario_step *step);
 /* The number of choices of its step `choose`; 1 if it has none. */
 uint32_t scenario_steps_branches(const struct scenario *s);
 

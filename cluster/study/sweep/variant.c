@@ -90,6 +90,9 @@ static void make_way(const json_t *settings, json_t *tree)
     if (json_object_get(settings, "policies.partition") != NULL) {
         json_object_del(tree, "partition");
     }
+    if (json_object_get(settings, "traffic.fickle_percent") != NULL) {
+        json_object_del(tree, "fickle_percent");
+    }
     if (json_object_get(settings, "topology") != NULL) {
         json_object_del(tree, "site");
     }
