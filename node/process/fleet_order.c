@@ -208,10 +208,32 @@ static void register_again(struct fleet *f, struct proc_id peer, uint64_t id, st
     fleet_op_done(f, peer, id, reason, 0, text);
 }
 
+static void hang_up_by_hand(struct fleet *f, struct proc_id peer, uint64_t id)
+{
+    uint64_t n = 0;
+    for (struct phone *p = f->phones; p < f->phones + f->phones_n; p++) {
+        if (!p->person.by_hand || phone_idle(p)) {
+            continue;
+        }
+
+        /* The first press ends only a consultation. */
+        for (uint32_t i = 0; i < PHONE_LEGS && !phone_idle(p); i++) {
+            (void)phone_key(p, &f->env, f->now, KEY_HANGUP, "");
+        }
+        fleet_touch(f, p->station.device);
+        n++;
+    }
+    fleet_op_done(f, peer, id, REASON_NONE, n, "");
+}
+
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c)
 {
     if (c->text[0] != '\0') {
         let_stay(f, peer, c);
+        return;
+    }
+    if (c->number[0] == '\0' && c->key == KEY_HANGUP) {
+        hang_up_by_hand(f, peer, c->id);
         return;
     }
 

@@ -15,7 +15,8 @@
 #define FLEET_ORDER_NO_WAIT 1 /* op_command.value: answer once the request is sent */
 
 /* Press a key of a phone (number, key, to). A command with a `text` instead names a call by its id,
- * in decimal. That call stays: simulated users answer it, and then leave it to the operator. */
+ * in decimal. That call stays: simulated users answer it, and then leave it to the operator. A
+ * hang-up without a number is for all phones that an operator controls; the answer counts them. */
 void fleet_order_phone(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);
 /* Let an agent ask the PG for something (agent, request). */
 void fleet_order_agent(struct fleet *f, struct proc_id peer, const struct msg_op_command *c);

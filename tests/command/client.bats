@@ -209,3 +209,30 @@ END
         and (.[4:] | all(.read_max_ms.max == 0 and .stale_reads_percent.min > 0 and .stale_max_ms.max < 150))' <sweep.json
     [ "$(grep -o '<b>Chance that a read sees a write' out/sweep.html | wc -l)" = 1 ]
 }
+
+@test "client: a step whose request was refused or not answered is not shown as ok" {
+    cat >mine.yaml <<'END'
+name: mine
+title: Requests without a quorum
+topology: lesson-three
+faults: [{at: 0s, for: 1s, fault: crash, target: S2}]
+when:
+  - {step: write, target: S1, number: 1001, value: 20, text: a sound write}
+  - {step: break, target: S2, how: hang}
+  - {step: break, target: S3}
+  - {step: no_quorum, within: 5s, text: there is no quorum}
+  - {step: write, target: S1, number: 1001, value: 21, text: a refused write}
+  - {step: write, target: S2, number: 1001, value: 22, within: 1s, text: an unanswered write}
+  - {step: read, target: S1, text: a refused read}
+  - {step: read, target: S1, value: refused, text: an expected refusal}
+  - {step: write, target: S2, text: a write that does not wait}
+  - {step: heal}
+  - {step: healthy, within: 30s, text: healthy}
+  - {step: faults, within: 5s, text: a node restarts}
+END
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    for line in 'ok    a sound write' 'WARN  a refused write' 'WARN  an unanswered write' 'WARN  a refused read' \
+        'ok    an expected refusal' 'sent  a write that does not wait'; do
+        [[ "$output" == *" s  $line"* ]]
+    done
+}

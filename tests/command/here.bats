@@ -39,6 +39,45 @@ calls_begin() {
     eventually 20 calls_begin
 }
 
+@test "a scenario with --here hangs up the calls by hand that a step waits for" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    "$REHOME" phone 1050 dial 80001 --stay
+    "$REHOME" phone 1058 dial 1059 --stay
+    "$REHOME" phone 1059 answer
+    "$REHOME" phone 1058 transfer 1057
+    cat >own.yaml <<'END'
+name: own
+title: A side dies under calls by hand
+topology: small
+faults: [{at: 0s, for: 1s, fault: crash, target: "pg:standby"}]
+given: [{step: healthy, within: 30s, text: all is well}]
+then: [{step: healthy, within: 30s, text: all is well again}]
+finally: [{step: quiet, within: 8s, text: all calls are over}]
+END
+    run -0 "$REHOME" scenario run ./own.yaml --here
+    [[ "$output" == *"ok    all calls are over: after the calls by hand were hung up"* ]]
+    [[ "$output" != *"again: after"* ]]
+}
+
+@test "a scenario with --here is inconclusive if no call is routed because every agent was made not ready" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology small --agents 1 --quiet
+    "$REHOME" agent 5001 notready
+    cat >own.yaml <<'END'
+name: own
+title: A side dies while nobody works
+topology: small
+faults: [{at: 0s, for: 1s, fault: crash, target: "pg:standby"}]
+then: [{step: routed, within: 1s, text: calls are routed}]
+END
+    is_resting() { "$REHOME" agents --json | jq_true '.agents[0].state == "not_ready"'; }
+    eventually 40 is_resting
+
+    run -3 "$REHOME" scenario run ./own.yaml --here
+    [[ "$output" == *"every agent has asked to be not ready"* ]]
+}
+
 @test "a second run in the same cluster is refused" {
     "$REHOME" up --topology small --quiet
     "$REHOME" chaos --here --duration 1m --faults hang --seed 1 --quiet 3>&- &

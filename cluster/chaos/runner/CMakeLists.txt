@@ -12,6 +12,7 @@ rehome_library(runner
         scenario_lesson.c
         scenario_live.c
         scenario_order.c
+        scenario_overtime.c
         scenario_phases.c
         scenario_request.c
         scenario_run.c

@@ -13,11 +13,6 @@
 
 /* -- Orders to one process. -- */
 
-static int send_order(struct scenario_step_state *st, struct proc_id to, const struct msg *order)
-{
-    return operator_send(st->client, to, order, st->ops->notice_ms, NULL);
-}
-
 static int register_phone(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
@@ -56,6 +51,8 @@ static int change_member(struct scenario_step_state *st, struct proc_id node, bo
     if (!joins && problem != NULL) {
         return outcome_error(OUTCOME_NO, NULL, "%s cannot be removed: %s", name, problem);
     }
+
+    st->mark = SCENARIO_STEP_SENT;
     return st->ops->change_member(st->ops->context, node, joins);
 }
 
@@ -65,6 +62,8 @@ static int promote(struct scenario_step_state *st, struct proc_id node)
         return outcome_error(OUTCOME_NO, NULL, "%s is not a standby",
                              topology_name(&st->cluster->topology, node));
     }
+
+    st->mark = SCENARIO_STEP_SENT;
     return st->ops->change_member(st->ops->context, node, true);
 }
 
@@ -130,7 +129,8 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
     }
 
     const enum op_verb verb = step->step == SCENARIO_TIME_OUT ? OP_VERB_TIME_OUT : OP_VERB_SNAPSHOT;
-    return send_order(st, node, &(struct msg){.kind = MSG_OP_COMMAND, .op_command.verb = verb});
+    return scenario_request_send(st, node,
+                                 &(struct msg){.kind = MSG_OP_COMMAND, .op_command.verb = verb});
 }
 
 /* -- Messages in flight. -- */

@@ -26,11 +26,14 @@ static int64_t now_us(const struct scenario_phases *p)
 
 static void note_step(struct scenario_phases *p, const struct scenario_step *step, int code)
 {
+    static const char *const marks[] = {
+        [SCENARIO_STEP_OK] = "ok", [SCENARIO_STEP_SENT] = "sent", [SCENARIO_STEP_WARN] = "WARN"};
+
     bool succeeded = code == OUTCOME_DONE;
     double at = (double)(now_us(p) - p->began_us) / 1e6;
     if (!p->quiet) {
         const char *more = succeeded ? p->state.detail : p->state.why;
-        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? "ok" : "FAIL",
+        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? marks[p->state.mark] : "FAIL",
                          scenario_steps_text(step), more[0] != '\0' ? ": " : "", more);
     }
 

@@ -18,6 +18,18 @@ static bool is_watched(const struct scenario_step_state *st, const struct scenar
     return st->scenario->lesson > 0 || step->at[0] != '\0';
 }
 
+int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
+                          const struct msg *order)
+{
+    struct msg_op_done done = {.reason = REASON_TIMEOUT};
+    TRY(operator_send(st->client, node, order, st->ops->notice_ms, &done));
+
+    if (done.reason != REASON_NONE) {
+        st->mark = SCENARIO_STEP_SENT;
+    }
+    return OUTCOME_DONE;
+}
+
 /* The answer in the words of the field `value`, or else "no answer". */
 static const char *ask(struct scenario_step_state *st, const struct scenario_step *step,
                        struct proc_id node, const struct msg *order, enum reason *ret_reason)
@@ -86,13 +98,17 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
     memcpy(st->written, c->number, sizeof st->written);
 
     if (step->value[0] == '\0' || is_watched(st, step)) {
-        return operator_send(st->client, node, &order, st->ops->notice_ms, NULL);
+        return scenario_request_send(st, node, &order);
     }
 
     enum reason reason = REASON_NONE;
     (void)ask(st, step, node, &order, &reason);
     snprintf(st->detail, sizeof st->detail, "%s: %s", topology_name(&st->cluster->topology, node),
              reason == REASON_NONE ? "acknowledged" : reason_meaning(reason));
+
+    if (reason != REASON_NONE) {
+        st->mark = SCENARIO_STEP_WARN;
+    }
     return OUTCOME_DONE;
 }
 
@@ -106,7 +122,7 @@ int scenario_request_read(struct scenario_step_state *st, const struct scenario_
     snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
 
     if (step->value[0] == '\0' && is_watched(st, step)) {
-        return operator_send(st->client, node, &order, st->ops->notice_ms, NULL);
+        return scenario_request_send(st, node, &order);
     }
 
     enum reason reason = REASON_NONE;
@@ -120,5 +136,9 @@ int scenario_request_read(struct scenario_step_state *st, const struct scenario_
 
     snprintf(st->detail, sizeof st->detail, "%s at %s: %.24s", order.op_command.number, name,
              found);
+
+    if (reason != REASON_NONE && step->value[0] == '\0') {
+        st->mark = SCENARIO_STEP_WARN;
+    }
     return OUTCOME_DONE;
 }

@@ -271,6 +271,7 @@ static int run_phases(struct run *r)
                                                    .cluster = &r->cluster,
                                                    .client = r->client,
                                                    .cluster_status = &r->cluster_status,
+                                                   .here = r->options->here,
                                                    .quiet = r->options->quiet};
     r->phases.state.forward.unknown =
         r->options->here && scenario_write_is_used(r->options->scenario);

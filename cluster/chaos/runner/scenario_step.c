@@ -3,6 +3,7 @@
 #include "cluster/chaos/runner/nemesis.h"
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_order.h"
+#include "cluster/chaos/runner/scenario_overtime.h"
 #include "cluster/chaos/runner/scenario_write.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/slowdown.h"
@@ -27,14 +28,6 @@
 /* PHONES_HOME waits an extra 1/20 of its time, for a phone that hung up just at the deadline. The
  * checks judge whether an idle phone was late. */
 #define HANG_UP_PART 20
-
-/* The limits of steps were chosen for these mean times of a call. Each time is drawn up to 1.5
- * times its mean, and can begin again after a transfer or a failover. */
-#define USUAL_PATIENCE_MS  20000
-#define USUAL_RING_MS      1000
-#define USUAL_TALK_MS      5000
-#define USUAL_WRAPUP_MS    3000
-#define LONGEST_CALL_TIMES 4
 
 static int64_t now_us(const struct scenario_step_state *st)
 {
@@ -459,7 +452,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_HEALTHY:
         return is_healthy(st, st->cluster->topology.policies.fallback);
     case SCENARIO_TRAFFIC:
-        return has_traffic(st, step, false);
+        return has_traffic(st, step, st->overtime.us > 0);
     case SCENARIO_REHOMED:
         return is_rehomed(st);
     case SCENARIO_PG_MOVED:
@@ -625,31 +618,6 @@ static bool is_good_enough(struct scenario_step_state *st, const struct scenario
            (step->step == SCENARIO_TRAFFIC && has_traffic(st, step, true));
 }
 
-static int64_t excess_us(struct duration mean, int64_t usual_ms)
-{
-    return max(mean.us - usual_ms * 1000, INT64_C(0));
-}
-
-/* The extra time for a step that waits until calls end, on a site with long simulated calls. */
-static int64_t overtime_us(const struct scenario_step_state *st, const struct scenario_step *step)
-{
-    const struct topology_traffic *t = &st->cluster->topology.traffic;
-    if (t->agent_calls_mps == 0 && t->phone_calls_mps == 0) {
-        return 0;
-    }
-
-    /* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
-    const bool drains = step->step == SCENARIO_HEALTHY || step->step == SCENARIO_HOME ||
-                        step->step == SCENARIO_QUIET;
-    if (step->step != SCENARIO_PRESERVED_OVER && !(drains && st->traffic_off)) {
-        return 0;
-    }
-
-    return LONGEST_CALL_TIMES *
-           (excess_us(t->patience, USUAL_PATIENCE_MS) + excess_us(t->ring_mean, USUAL_RING_MS) +
-            excess_us(t->talk_mean, USUAL_TALK_MS) + excess_us(t->wrapup_mean, USUAL_WRAPUP_MS));
-}
-
 /* Poll the cluster until the step's condition holds or its time is up. */
 static int wait_for(struct scenario_step_state *st, const struct scenario_step *step,
                     struct duration within, int64_t until)
@@ -736,6 +704,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     int64_t until = now_us(st) + within.us;
     st->why[0] = '\0';
     st->detail[0] = '\0';
+    st->mark = SCENARIO_STEP_OK;
     st->counted = false;
     st->resting = 0;
     st->overtime.us = 0;
@@ -782,10 +751,18 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     }
 
     /* The overtime comes second, so that it does not delay a step that is good enough. */
-    const int code = wait_for(st, step, within, until);
-    st->overtime.us = overtime_us(st, step);
-    if (code != OUTCOME_TIMEOUT || st->overtime.us == 0) {
-        return code;
+    int code = wait_for(st, step, within, until);
+    if (code == OUTCOME_TIMEOUT) {
+        st->overtime = scenario_overtime_grant(st, step, within);
     }
-    return wait_for(st, step, st->overtime, until + st->overtime.us);
+    if (st->overtime.us > 0) {
+        code = wait_for(st, step, st->overtime, until + st->overtime.us);
+    }
+
+    if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_ROUTED && st->here &&
+        call_traffic_all_rest(st->client, st->cluster_status)) {
+        snprintf(st->why, sizeof st->why, "every agent has asked to be not ready");
+        return OUTCOME_NO;
+    }
+    return code;
 }

@@ -52,6 +52,13 @@ struct scenario_step_ops {
     bool writes_events; /* events are written below the cluster's folder while they happen */
 };
 
+/* How the line of a step that has not failed is marked. */
+enum scenario_step_mark {
+    SCENARIO_STEP_OK,
+    SCENARIO_STEP_SENT, /* it does not wait for its answer, and has seen none */
+    SCENARIO_STEP_WARN  /* it waited, and was refused or got no answer */
+};
+
 /* The cluster that the steps act on, and the state that they share. */
 struct scenario_step_state {
     const struct scenario_step_ops *ops;
@@ -83,11 +90,13 @@ struct scenario_step_state {
     uint32_t writes;          /* by WRITE steps */
     char written[NUMBER_LEN]; /* the number of the last one */
     bool traffic_off;         /* a step has stopped new calls */
-    struct duration overtime; /* what long calls added to the limit of the last step */
+    struct duration overtime; /* what calls added to the limit of the last step */
     struct scenario_forward forward;
     struct scenario_lesson lesson;
+    bool here; /* the cluster is the user's, and may have had orders by hand */
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
+    enum scenario_step_mark mark;
     char why[CLUSTER_STATUS_WHY_LEN]; /* what the step still waits for */
     char detail
         /* what the step found or broke, for the progress line; may be "" */

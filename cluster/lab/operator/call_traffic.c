@@ -2,6 +2,7 @@
 
 #include "node/base/design.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -70,6 +71,18 @@ uint64_t call_traffic_rest(struct operator_client *o, const struct cluster *c, u
     return told;
 }
 
+bool call_traffic_all_rest(struct operator_client *o, const struct cluster_status *s)
+{
+    uint32_t n = 0, resting = 0;
+    struct msg_op_agent *rows = status_poll_all_agents(o, s, &n);
+    for (uint32_t i = 0; i < n; i++) {
+        resting += rows[i].state == AGENT_STATE_NOT_READY && rows[i].reason_code == 0;
+    }
+    free(rows);
+
+    return n > 0 && resting == n;
+}
+
 static bool is_at_work(const struct msg_op_agent *row)
 {
     const enum agent_state s = (enum agent_state)row->state;
@@ -109,6 +122,19 @@ uint32_t call_traffic_dismiss(struct operator_client *o, const struct cluster *c
     free(rows);
 
     return at_work;
+}
+
+bool call_traffic_end_by_hand(struct operator_client *o, const struct cluster *c)
+{
+    const struct msg m = {.kind = MSG_OP_COMMAND,
+                          .op_command = {.verb = OP_VERB_PHONE, .key = KEY_HANGUP}};
+    bool any = false;
+
+    PROC_SET_EACH (fleet, design_kind(&c->topology, PROC_FLEET)) {
+        const struct operator_ask *ask = operator_ask_one(o, fleet, &m, ORDER_MS);
+        any = any || (ask->err == ERR_OK && ask->answer.op_done.value > 0);
+    }
+    return any;
 }
 
 /* Count the agents who are still in a call or in wrap-up. */

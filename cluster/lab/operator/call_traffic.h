@@ -14,6 +14,8 @@ MUST_CHECK int call_traffic_set(struct operator_client *o, const struct cluster 
  * plus the agents whose request was accepted, which requires that they are logged in. */
 MUST_CHECK uint64_t call_traffic_rest(struct operator_client *o, const struct cluster *c,
                                       uint32_t n, uint64_t told);
+/* Whether there are agents, and each is not ready at its own request. */
+bool call_traffic_all_rest(struct operator_client *o, const struct cluster_status *s);
 /* Whether the cluster status shows no call, no busy agent, no leg still to be logged and no record
  * still to be delivered. Otherwise `ret_why` names what remains. */
 MUST_CHECK bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
@@ -23,5 +25,8 @@ MUST_CHECK bool call_traffic_is_over(struct operator_client *o, const struct clu
  * One call does one step for each. Returns how many such agents were still at work. */
 uint32_t call_traffic_dismiss(struct operator_client *o, const struct cluster *c,
                               const struct cluster_status *s);
+/* Hang up the fleets' phones that an operator controls, whose calls would never end. Returns
+ * whether there was one. */
+bool call_traffic_end_by_hand(struct operator_client *o, const struct cluster *c);
 
 #endif

@@ -86,6 +86,12 @@ bool incident_leg_ended_early(const struct history *h, const struct history_leg 
         return false;
     }
 
+    /* A fickle caller hangs up at any moment. Whoever was called never does. */
+    if (h->topology->traffic.fickle_percent > 0 && !leg->incoming &&
+        leg->reason == REASON_HUNG_UP) {
+        return false;
+    }
+
     uint32_t parties = 0;
     const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     for (uint32_t i = 0; i < legs.n; i++) {

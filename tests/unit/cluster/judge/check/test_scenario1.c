@@ -187,6 +187,34 @@ TEST(test_scenario1__calls_that_are_hung_up_sooner_than_people_would_are_caught)
     }
 }
 
+TEST(test_scenario1__only_a_fickle_caller_who_hangs_up_may_end_a_call_early)
+{
+    static const struct {
+        uint32_t fickle_percent;
+        bool caller_first;
+        enum reason reason;
+        enum verdict verdict;
+    } cases[] = {{20, true, REASON_HUNG_UP, VERDICT_PASS},
+                 {20, false, REASON_HUNG_UP, VERDICT_FAIL},
+                 {20, true, REASON_TIMEOUT, VERDICT_FAIL},
+                 {0, true, REASON_HUNG_UP, VERDICT_FAIL}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        good_topology.traffic.talk_mean = duration_ms(5000);
+        good_topology.traffic.agent_calls_mps = 1000;
+        good_topology.traffic.fickle_percent = cases[i].fickle_percent;
+        for (uint32_t k = 0; k < 3; k++) {
+            struct history_leg *agent = talk_that_ends_at_the_fault(5007 + k, 2000);
+            struct history_leg *last = cases[i].caller_first ? agent : &agent[1];
+            last->end_us += GOOD_MS;
+            agent[1].reason = cases[i].reason;
+        }
+
+        assert_int_equal(verdict_of("S1-MEDIA"), cases[i].verdict);
+    }
+}
+
 TEST(test_scenario1__a_preserved_leg_that_stops_its_media_is_caught_without_a_gap)
 {
     for (int early = 0; early < 2; early++) {

@@ -1,0 +1,64 @@
+#include "cluster/chaos/runner/scenario_overtime.h"
+
+#include "cluster/lab/operator/call_traffic.h"
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+
+/* The limits of steps were chosen for these mean times of a call. Each time is drawn up to 1.5
+ * times its mean, and can begin again after a transfer or a failover. */
+#define USUAL_PATIENCE_MS  20000
+#define USUAL_RING_MS      1000
+#define USUAL_TALK_MS      5000
+#define USUAL_WRAPUP_MS    3000
+#define LONGEST_CALL_TIMES 4
+
+/* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
+static bool needs_calls_over(const struct scenario_step *step)
+{
+    return step->step == SCENARIO_PRESERVED_OVER || step->step == SCENARIO_HEALTHY ||
+           step->step == SCENARIO_HOME || step->step == SCENARIO_QUIET;
+}
+
+static int64_t excess_us(struct duration mean, int64_t usual_ms)
+{
+    return max(mean.us - usual_ms * 1000, INT64_C(0));
+}
+
+/* The extra time for a step that waits until calls end, on a site with long simulated calls. A call
+ * that a fickle agent lets ring is long too, and keeps that agent from the next one. */
+static int64_t simulated_us(const struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct topology_traffic *t = &st->cluster->topology.traffic;
+    if (t->agent_calls_mps == 0 && t->phone_calls_mps == 0) {
+        return 0;
+    }
+
+    const int64_t rung_us =
+        t->fickle_percent > 0 ? st->cluster->topology.timers.ring_timeout.us : 0;
+    if (step->step == SCENARIO_ROUTED || step->step == SCENARIO_TRAFFIC) {
+        return 2 * rung_us; /* the ringing, and the agent's pause after it */
+    }
+    if (!needs_calls_over(step) || (step->step != SCENARIO_PRESERVED_OVER && !st->traffic_off)) {
+        return 0;
+    }
+
+    return LONGEST_CALL_TIMES *
+           (excess_us(t->patience, USUAL_PATIENCE_MS) + excess_us(t->ring_mean, USUAL_RING_MS) +
+            excess_us(t->talk_mean, USUAL_TALK_MS) + excess_us(t->wrapup_mean, USUAL_WRAPUP_MS) +
+            rung_us);
+}
+
+struct duration scenario_overtime_grant(struct scenario_step_state *st,
+                                        const struct scenario_step *step, struct duration within)
+{
+    struct duration more = {simulated_us(st, step)};
+    const bool needs_phones = needs_calls_over(step) || step->step == SCENARIO_ROUTED;
+    const bool real = st->ops->world == NULL;
+
+    if (needs_phones && real && call_traffic_end_by_hand(st->client, st->cluster)) {
+        snprintf(st->detail, sizeof st->detail, "after the calls by hand were hung up");
+        more.us += within.us;
+    }
+    return more;
+}
