@@ -658,6 +658,26 @@ static int wait_for(struct scenario_step_state *st, const struct scenario_step *
     }
 }
 
+/* The overtime comes second, so that it does not delay a step that is good enough. */
+static int wait_patiently(struct scenario_step_state *st, const struct scenario_step *step,
+                          struct duration within, int64_t until)
+{
+    int code = wait_for(st, step, within, until);
+    if (code == OUTCOME_TIMEOUT) {
+        st->overtime = scenario_overtime_grant(st, step, within);
+    }
+    if (st->overtime.us > 0) {
+        code = wait_for(st, step, st->overtime, until + st->overtime.us);
+    }
+
+    if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_ROUTED && st->here &&
+        call_traffic_all_rest(st->client, st->cluster_status)) {
+        snprintf(st->why, sizeof st->why, "every agent has asked to be not ready");
+        return OUTCOME_NO;
+    }
+    return code;
+}
+
 static int wait_for_sentence(struct scenario_step_state *st, const struct scenario_step *step,
                              int64_t until)
 {
@@ -749,20 +769,5 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
         st->traffic_off = true;
         return call_traffic_set(st->client, st->cluster, false);
     }
-
-    /* The overtime comes second, so that it does not delay a step that is good enough. */
-    int code = wait_for(st, step, within, until);
-    if (code == OUTCOME_TIMEOUT) {
-        st->overtime = scenario_overtime_grant(st, step, within);
-    }
-    if (st->overtime.us > 0) {
-        code = wait_for(st, step, st->overtime, until + st->overtime.us);
-    }
-
-    if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_ROUTED && st->here &&
-        call_traffic_all_rest(st->client, st->cluster_status)) {
-        snprintf(st->why, sizeof st->why, "every agent has asked to be not ready");
-        return OUTCOME_NO;
-    }
-    return code;
+    return wait_patiently(st, step, within, until);
 }
