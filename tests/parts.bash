@@ -91,6 +91,10 @@ harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 
 
 # Together these have every site, backend and kind of step. On release 1.3.0, the seeds 7 and 500 lose a write.
 sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
+habits() { tests/system/sequences/run.py 3 4 5 --against all --whole; }
+
+# Against 1.3.0, release 1.4.0 fails the files 4 and 31 by a forward at an agent's phone, and 155 by its client's backlog.
+drawn_files() { tests/compat/variants.py --drawn 1..20 31 155; }
 
 # A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
 # seed prints the command that reproduces it.
@@ -123,6 +127,8 @@ first_seed() {
 release_seeds() { seeds "$(first_seed)..$(($(first_seed) + $1 - 1))" "${@:2}"; }
 member_seeds() { release_seeds "$1" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full; }
 more_sequences() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))"; }
+more_habits() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))" --against all; }
+more_drawn_files() { tests/compat/variants.py --drawn "$(first_seed)..$(($(first_seed) + 499))"; }
 release_lasting() { tests/sim/lasting/run.py --seed "$(first_seed)" "$@"; }
 
 # Random faults on real processes: two minutes on each of three sites, and a hard run.

@@ -1,203 +1,155 @@
 #!/usr/bin/env python3
-"""Plays the last release's scenarios, lessons and experiments in virtual time: as they were, and with each optional field added.
+"""Simulates scenario files in this build and in the releases. What passes there must pass here.
 
-Users keep such files. One that was not changed must keep its exit code. A variant must pass, unless it did not pass in that release
-either. variants.tar.xz has the files, and variants.txt the cases that did not pass. $REHOME is the command to run.
-The test also fails if a scenario has a field that it does not know."""
+The files are those that a release supplied, each also with one optional field added, or with --drawn such as users write. A supplied file
+that was not changed must keep its exit code. A drawn file that differs is shrunk, and printed as a script. The only exemptions are in
+corrected.txt. The releases are built from the clone's history, once, in ~/.cache/rehome."""
 import argparse
-import functools
 import os
 import random
 import re
-import subprocess
 import sys
-import tempfile
+from collections import Counter
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-REHOME = os.path.abspath(os.environ.get("REHOME", HERE.parents[1] / "rehome"))
-KINDS = ("scenarios", "lessons", "experiments")
-UNCHANGED = "-"
+sys.dont_write_bytecode = True
 
-ADDED = {
-    "site": "{profile: lab, nodes: 3, pg_pairs: 1, controllers: 2, fleets: 1, groups: 2, phones: 40, sip_phones: 8, cti_clients: 2,"
-            " agents: 20, gateways: 2, agent_calls_per_second: 3, phone_calls_per_second: 2}",
-    "sweep": "{figures: [elections], parts: [{vary: [lookups=5]}]}",
-    "seed": "7",
-    "lesson": "99",
-    "branch": "2",
-    "lookups": "50",
-    "writes": "20",
-    "reads": "5",
-    "read": "local",
-    "client_timeout": "200ms",
-    "snapshot_every": "40",
-    "partition": "[islands]",
-    "needs": "[majority]",
-    "table": "[{test: a test, action: an action, expected: a hope, result: REG-1}]",
-    "promises": "[{id: MINE, judge: REG-1, text: No registration is lost}]",
-    "exact": "true",
-    "lose_quorum": "true",
-    "link_latency": "2ms",
-    "link_jitter": "2ms",
-    "start_together": "true",
-    "raft_trace": "true",
-    "raft_latency": "2ms",
-    "raft_batch": "4",
-}
-
-NOT_ADDED = {
-    "name", "number", "title", "backends", "topology", "target", "triggers", "given", "when", "then", "finally",  # each has or gets them
-    "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
-    "fickle_percent",  # a call that rings out keeps its gateway from home for longer than the scenarios wait
-    "raft_bug",  # it is meant to fail
-    "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
-}
+from chance import seeds_of
+from draw_scenario import draw
+from drawn import Drawn, failures
+from play import VERDICTS
+from releases import CHECKOUT, NoHistory, Release, chosen, compared, correction_for, program_of
+from supplied import UNCHANGED, Variant, fields_of, variants_of
 
 # Every sample has the cases that once failed.
-ALWAYS = re.compile(r"scenarios/quorum-lost writes")
+ALWAYS = re.compile(r"scenarios/quorum-lost writes|worst-day writes")
+
+# A draw whose files the release itself refuses or fails would find nothing. Fewer files than this may be bad by chance.
+ENOUGH_FILES = 20
 
 
-@dataclass(frozen=True)
-class Case:
-    file: str
-    field: str
-
-    def __str__(self) -> str:
-        return f"{self.file} {self.field}"
-
-
-def has_field(text: str, field: str) -> bool:
-    return re.search(rf"^{field}:", text, re.M) is not None
+@dataclass
+class Finding:
+    release: Release
+    difference: str = ""
+    remark: str = ""
+    passes_there: bool = False  # known only for a drawn file
 
 
-def is_addable(text: str, field: str) -> bool:
-    if has_field(text, field) or has_field(text, "raft_bug"):
-        return False
-    return field != "branch" or "step: choose" in text
+def compare_supplied(program: Path, variant: Variant) -> Finding:
+    here = variant.play(program)
+    if here.code == 0 and variant.field != UNCHANGED:
+        return Finding(variant.release)
+
+    there = variant.play(variant.release.program)
+    did_not_pass = there.code != 0 and there.code in VERDICTS and variant.field != UNCHANGED
+    if here.code == there.code or (did_not_pass and here.code in VERDICTS):
+        return Finding(variant.release)
+    return Finding(variant.release, f"{variant}: ends with {here.code}, not {there.code}\n{here.said}")
 
 
-def text_of(files: Path, case: Case) -> str:
-    text = (files / f"{case.file}.yaml").read_text(encoding="utf-8")
-    if case.field == UNCHANGED:
-        return text
+def compare_drawn(program: Path, release: Release, seed: int, shrinks: bool) -> Finding:
+    drawn = Drawn(program, release, draw(seed, release.version))
+    both = drawn.compare()
+    finding = Finding(release, passes_there=both.there[0].code == 0)
 
-    # Some fields need a backend that has networks, or the simulation.
-    text = re.sub(r"^backends:.*", "backends: [sim]", text, flags=re.M)
-    if case.field == "site":
-        text = re.sub(r"^topology:.*", "", text, flags=re.M)
-    return f"{text}\n{case.field}: {ADDED[case.field]}\n"
-
-
-def all_cases(files: Path) -> list[Case]:
-    cases = []
-    for path in sorted(path for kind in KINDS for path in (files / kind).rglob("*.yaml")):
-        text = path.read_text(encoding="utf-8")
-        fields = [field for field in ADDED if is_addable(text, field)]
-        if path.parent.name == "lessons" and "reads" in fields:
-            fields.remove("reads")  # a linearizable read makes an entry, which changes the indexes that a lesson waits for
-        cases += [Case(str(path.relative_to(files).with_suffix("")), field) for field in (UNCHANGED, *fields)]
-    return cases
+    if both.differs:
+        if shrinks:
+            drawn, both = drawn.shrunk(both)
+        finding.difference = (f"file {seed}: {both}\n{drawn.ending(both)}\n{drawn.script()}\n"
+                              f"again: {sys.argv[0]} --against {release} --drawn {seed}\n")
+    elif failures(both.here):
+        lines = [line for line in both.example.said.splitlines() if not line.startswith("{")]
+        finding.remark = f"file {seed}: {both}: {lines[0] if lines else both.example.cause}"
+    return finding
 
 
-def run(files: Path, text: str, *words: str) -> subprocess.CompletedProcess[str]:
-    """Run a command whose last argument is a file with this text. The names of topologies mean those of the release."""
-    with tempfile.TemporaryDirectory() as home:
-        Path(home, "mine.yaml").write_text(text, encoding="utf-8")
-        return subprocess.run([REHOME, *words, "./mine.yaml"], cwd=home, env={**os.environ, "REHOME_HOME": home, "REHOME_SHARE": str(files)},
-                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+def supplied_cases(release: Release, options: argparse.Namespace) -> list[Callable[[], Finding]]:
+    # A field that no release has yet is tried on the files of the last one.
+    known = fields_of(options.program if release == compared()[-1] else release.program, release)
+    variants = [variant for variant in variants_of(release, known) if re.search(options.pattern, str(variant))]
 
-
-def play(files: Path, case: Case) -> subprocess.CompletedProcess[str]:
-    """An unchanged experiment is swept. A variant of one plays a single trial, because all its rows would take too long."""
-    text = text_of(files, case)
-    if has_field(text, "sweep") and case.field in (UNCHANGED, "sweep"):
-        return run(files, text, "sweep", "--quiet", "--jobs", "1", "--seeds", "1")
-
-    seeds = [] if has_field(text, "seed") else ["--seeds", "1"]
-    return run(files, text, "sim", "--quiet", "--jobs", "1", *seeds, "--scenario")
-
-
-def unknown_fields(files: Path) -> set[str]:
-    """The fields of a scenario that this script lacks. The command lists its own when it refuses one."""
-    refusal = run(files, "no_such_field: 1\n", "scenario", "show").stdout
-    listed = re.search(r"known here: (\w+(,\s+\w+)+)", refusal)
-    if listed is None:
-        sys.exit(f"the command did not list the fields of a scenario:\n{refusal}")
-    return set(re.findall(r"\w+", listed[1])) - ADDED.keys() - NOT_ADDED
-
-
-def read_exits() -> dict[Case, int]:
-    rows = [line.partition("#")[0].split() for line in (HERE / "variants.txt").read_text(encoding="utf-8").splitlines()]
-    return {Case(row[0], row[1]): int(row[2]) for row in rows if row}
-
-
-def record(files: Path, jobs: int) -> int:
-    cases = all_cases(files)
-    lines = ["# The cases of variants.py that did not pass in the last release: file, added field, exit code, and the failed checks."]
-    with ThreadPoolExecutor(jobs) as pool:
-        for case, done in zip(cases, pool.map(functools.partial(play, files), cases)):
-            checks = re.findall(r"^seed \d+: ([A-Z][\w-]*):", done.stdout, re.M)
-            if done.returncode != 0:
-                lines.append(f"{case} {done.returncode} # {' '.join(checks)}".rstrip("# "))
-
-    (HERE / "variants.txt").write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
-    return 0
-
-
-def choose(files: Path, exits: dict[Case, int], options: argparse.Namespace) -> list[Case]:
-    chosen = [case for case in all_cases(files) if re.search(options.pattern, str(case))]
-    chosen = [case for case in chosen if case.field == UNCHANGED or case not in exits]
     if options.sample:
         # Each case has a lot of its own, so a new file or field leaves the others in the sample.
-        sample = sorted(chosen, key=lambda case: random.Random(f"{options.seed} {case}").random())[:options.sample]
-        chosen = [case for case in chosen if case in sample or ALWAYS.search(str(case))]
-    return chosen
+        sample = sorted(variants, key=lambda variant: random.Random(f"{options.seed} {release} {variant}").random())[:options.sample]
+        variants = [variant for variant in variants if variant in sample or ALWAYS.search(str(variant))]
+    return [partial(compare_supplied, options.program, variant) for variant in variants]
 
 
-def check(files: Path, options: argparse.Namespace) -> int:
-    exits = read_exits()
-    chosen = choose(files, exits, options)
-    if not chosen:
+def drawn_cases(release: Release, options: argparse.Namespace) -> list[Callable[[], Finding]]:
+    return [partial(compare_drawn, options.program, release, seed, not options.whole) for seeds in options.drawn for seed in seeds]
+
+
+def play_case(case: Callable[[], Finding]) -> Finding:
+    return case()
+
+
+def report(finding: Finding, is_verbose: bool) -> bool:
+    """Returns whether the case failed."""
+    if finding.remark and is_verbose:
+        print(f"against {finding.release}, {finding.remark}", flush=True)
+    if not finding.difference:
+        return False
+
+    if correction := correction_for(finding.difference, finding.release):
+        first_line = finding.difference.partition("\n")[0]
+        print(f"corrected since {finding.release}: {first_line} ({correction})", flush=True)
+        return False
+
+    print(f"not ok against {finding.release}, {finding.difference}", flush=True)
+    return True
+
+
+def check(options: argparse.Namespace) -> int:
+    cases_of = drawn_cases if options.drawn else supplied_cases
+    cases = [case for release in chosen(options.against) for case in cases_of(release, options)]
+    if not cases:
         sys.exit("no case matches; a name is a file and a field, as in 'scenarios/quorum-lost writes'")
 
+    played: Counter[Release] = Counter()
+    pass_there: Counter[Release] = Counter()
     failed = 0
     with ThreadPoolExecutor(options.jobs) as pool:
-        for case, done in zip(chosen, pool.map(functools.partial(play, files), chosen)):
-            expected = exits.get(case, 0)
-            if done.returncode != expected:
-                failed += 1
-                print(f"not ok {case}: ends with {done.returncode}, not {expected}\n{done.stdout}", flush=True)
+        for finding in pool.map(play_case, cases):
+            played[finding.release] += 1
+            pass_there[finding.release] += finding.passes_there
+            failed += report(finding, options.verbose)
 
-    print(f"{len(chosen) - failed} passed, {failed} failed")
+    for release in played if options.drawn else []:
+        print(f"{release} passes {pass_there[release]} of its {played[release]} files")
+        if played[release] >= ENOUGH_FILES and 2 * pass_there[release] < played[release]:
+            print(f"not ok: too few files of {release} are worth comparing; see why with --verbose")
+            failed += 1
+
+    print(f"{len(cases) - failed} passed, {failed} failed")
     return int(failed > 0)
 
 
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("pattern", nargs="?", default="", help="play only the cases whose name matches; ' -$' is the unchanged files")
-    parser.add_argument("--sample", type=int, metavar="N", help="draw N of them")
-    parser.add_argument("--seed", type=int, default=1, help="of the draw")
+    parser.add_argument("pattern", nargs="?", default="", help="play only the supplied cases whose name matches; ' -$' is the unchanged files")
+    parser.add_argument("--sample", type=int, metavar="N", help="play N of them for each release")
+    parser.add_argument("--seed", type=int, default=1, help="of that sample")
+    parser.add_argument("--drawn", nargs="+", type=seeds_of, metavar="A[..B]", help="draw a file from each of these seeds instead")
+    parser.add_argument("--whole", action="store_true", help="do not shrink a drawn file")
+    parser.add_argument("--verbose", action="store_true", help="also list the drawn files that fail here without a difference")
+    parser.add_argument("--against", default="all", metavar="VERSION", help="only this release")
+    parser.add_argument("--program", type=program_of, default=os.environ.get("REHOME", str(CHECKOUT)), metavar="PATH",
+                        help="a built checkout, a command or the version of a release, in place of this build")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
-    parser.add_argument("--record", metavar="CHECKOUT", help="save the files of that release, and their results with $REHOME")
     return parser.parse_args()
 
 
 def main() -> int:
-    options = parse()
-    archive = HERE / "variants.tar.xz"
-    if options.record:
-        subprocess.run(["tar", "-C", Path(options.record, "deploy"), "--owner=0", "--group=0", "--numeric-owner", "--sort=name",
-                        "-cJf", archive, *KINDS, "topologies"], check=True)
-
-    with tempfile.TemporaryDirectory() as folder:
-        files = Path(folder)
-        subprocess.run(["tar", "-C", files, "-xJf", archive], check=True)
-        if unknown := unknown_fields(files):
-            sys.exit(f"a scenario has new fields: {', '.join(sorted(unknown))}; give each a value in ADDED of {__file__}")
-        return record(files, options.jobs) if options.record else check(files, options)
+    try:
+        return check(parse())
+    except NoHistory as reason:
+        print(f"skip: {reason}")
+        return 0
 
 
 if __name__ == "__main__":

@@ -3,17 +3,14 @@
 A sequence is a few panics: some chores, faults that pile up, perhaps the loss of a disk, and then starts in any order.
 Each sequence uses only some of the kinds of step, and aims most of them at one tier of servers. That makes the rare
 coincidences within a tier far more likely than a draw from everything would ("Swarm Testing", Groce and others, 2012)."""
-import random
 import signal
 from collections.abc import Callable
-from typing import TypeVar
 
+from chance import Chance
 from cluster import Backend, Interruption
 from sites import FORWARD_TARGETS, FORWARDED, SITES
 from steps import (AwaitLeader, Backup, ChangeMember, Command, CopyFolder, Down, Linger, LoseDisk, Mend, OutlastLimit, Scenario,
                    Sequence, Step, Up, Write)
-
-T = TypeVar("T")
 
 BACKENDS = {Backend("local"): 5, Backend("netns"): 3, Backend("netns", disks=True): 2}
 ROLES = ["leader", "follower", "pg:active", "phones:callmanager"]
@@ -34,9 +31,9 @@ finally: [{undo}]
 """
 
 
-class Draw:
+class Draw(Chance):
     def __init__(self, seed: int) -> None:
-        self.random = random.Random(seed)
+        super().__init__(seed)
         self.site = self.random.choice(SITES)
         self.backend = self.weighted(BACKENDS)
         self.steps: list[Step] = []
@@ -57,18 +54,6 @@ class Draw:
         self.writes = 0
 
     # -- Chance. --
-
-    def chance(self, share: float) -> bool:
-        return self.random.random() < share
-
-    def weighted(self, weights: dict[T, int]) -> T:
-        return self.random.choices(list(weights), list(weights.values()))[0]
-
-    def some_of(self, things: list[T]) -> list[T]:
-        return [thing for thing in things if self.chance(0.5)]
-
-    def shuffled(self, things: list[T]) -> list[T]:
-        return self.random.sample(things, len(things))
 
     def signal(self) -> signal.Signals:
         return self.random.choice([signal.SIGINT, signal.SIGKILL])

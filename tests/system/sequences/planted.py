@@ -10,10 +10,12 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[2] / "compat"))
 
 from cluster import Backend, Cluster
-from properties import Violation
-from run import CHECKOUT, play
+from habits import Read
+from player import play
+from releases import CHECKOUT
 from sites import SMALL
 from steps import ChangeMember, Command, Down, Linger, Mend, OutlastLimit, Sequence, Step, Up, Write
 
@@ -51,6 +53,7 @@ class Plant:
 
 PLANTS = [
     Plant("lost write", "forward", "true", [WRITE, MEND]),
+    Plant("stale read", "forward 1020 1005", "true", [WRITE, Read("1020", "sub2", "linearizable")]),
     Plant("lost record", "heal", DELETE_RECORD, [Linger(5), MEND]),
     Plant("not healthy", "wait", "rehome kill pga --no-wait; rehome wait healthy --timeout 1s"),
     Plant("faults left", "heal", "rehome clock pga --skew +3s --no-wait"),
@@ -84,10 +87,7 @@ def violation_of(plant: Plant) -> str:
         if plant.violates == "hang":
             cluster.hang_s = 20
         try:
-            play(cluster, Sequence(cluster.site, cluster.backend, [Up(), *plant.steps]))
-            return "no violation"
-        except Violation as violation:
-            return str(violation).strip()
+            return play(cluster, Sequence(cluster.site, cluster.backend, [Up(), *plant.steps])).violation or "no violation"
         finally:
             cluster.destroy()
 

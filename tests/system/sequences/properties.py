@@ -18,6 +18,7 @@ MEMBERSHIPS = {"voter", "standby", "spare"}
 OUTAGE_NOTICED_S = 6  # an outage that lasts so long after the last command must keep a run from passing
 OUTAGE_FAILS_S = 20  # and one of this length must fail it
 RECORDS_ARRIVE_S = 20
+KEYS = ("phone", "agent")  # whether these commands succeed depends on the calls that are up
 
 
 class Violation(Exception):
@@ -69,6 +70,12 @@ class Properties:
         self.only_copies = 0  # the records that only the lost disk held
         self.ran_since_copy: dict[str, bool] = {}  # for each process whose folder was copied
 
+        self.ever_held: dict[str, set[str | None]] = defaultdict(lambda: {None})
+        self.acknowledged: dict[str, str | None] = {}  # the last value of each key, even if a recovery may give it up
+
+        # What the present step achieved that no property demands, for the comparison with a release: "" or else what went wrong.
+        self.outcomes: dict[str, str] = {}
+
     # -- The model. --
 
     def observe(self) -> None:
@@ -94,11 +101,38 @@ class Properties:
     def outage_s(self) -> float:
         return 0 if self.outage_since is None else time.monotonic() - self.outage_since
 
-    def note_write(self, key: str, value: str, result: Result) -> None:
+    def note_outcome(self, what: str, holds: object, otherwise: str) -> None:
+        self.outcomes[what] = "" if holds else otherwise.strip() or "no reason was given"
+
+    def note_verdict(self, what: str, verdict: Json) -> None:
+        reasons = json.dumps(verdict.get("ending", {}).get("reasons", []))
+        self.note_outcome(f"{what} passes", verdict["verdict"] == "pass", f"{verdict['verdict']}: {reasons}")
+        self.note_outcome(f"{what} does not fail", verdict["verdict"] != "fail", reasons)
+
+    def note_write(self, key: str, value: str | None, result: Result) -> None:
+        self.ever_held[key].add(value)
         if result.code == 0:
             self.values[key] = {value}
+            self.acknowledged[key] = value
         elif is_in_doubt(result):
             self.values[key].add(value)
+            self.acknowledged.pop(key, None)
+
+    def note_restore(self, backup_file: str, result: Result) -> None:
+        stored = self.stored_in(backup_file)
+        for key in {*self.values, *stored}:
+            self.note_write(key, stored.get(key), result)
+
+    def note_recovery(self) -> None:
+        """The survivor's log may lack any write, and any change of members."""
+        for key in self.values:
+            self.values[key] |= self.ever_held[key]
+        self.members = {node: set(MEMBERSHIPS) for node in self.members}
+
+    def note_removal(self, number: str) -> None:
+        """An edit of the topology has removed this phone, and with it its forward."""
+        self.values[number] = {None}
+        self.acknowledged.pop(number, None)
 
     def note_member(self, node: str, result: Result) -> None:
         if result.code == 0:
@@ -147,10 +181,13 @@ class Properties:
         self.check_ends_well(result)
         before = self.status
         self.observe_after_command()
+
+        typed = " ".join(result.words)
+        if before.get("healthy") and not before["faults"] and result.words[0] not in KEYS:
+            self.note_outcome(f"`{typed}` succeeds on a healthy cluster", result.code == 0, f"exit {result.code}: {result.err}")
         if result.code <= 0:
             return
 
-        typed = " ".join(result.words)
         need(result.err.strip(), "silent failure", f"`{typed}` exits with {result.code}, and gives no reason")
         if before and self.status:
             # Advice may name a process without saying what became of it.
@@ -171,19 +208,25 @@ class Properties:
         for node, member in members_in(self.status).items():
             need(member in self.members[node], "wrong members", f"{node} is a {member}, not a {' or '.join(self.members[node])}")
 
+    def stored_in(self, backup_file: str) -> dict[str, str]:
+        backup = json.loads((self.cluster.folder / backup_file).read_text())
+        return {**backup["settings"], **backup["forwards"]}
+
+    def check_value(self, key: str, found: str | None, name: str) -> None:
+        possible = self.values[key]
+        need(found in possible, name, f"{key} is {found}, not {' or '.join(sorted(map(str, possible)))}")
+
     def check_writes(self, backup_file: str) -> None:
         """The backup must be complete."""
-        backup = json.loads((self.cluster.folder / backup_file).read_text())
-        stored = {**backup["settings"], **backup["forwards"]}
+        stored = self.stored_in(backup_file)
+        for key, value in self.acknowledged.items():
+            self.note_outcome(f"{key} is kept", stored.get(key) == value, f"it is {stored.get(key)}, not {value}")
 
         for key in sorted({*self.values, *FORWARDED}):
-            found, possible = stored.get(key), self.values[key]
-            name = "refused write" if possible == {None} else "lost write"
-            need(found in possible, name, f"{key} is {found}, not {' or '.join(sorted(map(str, possible)))}")
+            self.check_value(key, stored.get(key), "refused write" if self.values[key] == {None} else "lost write")
 
     def check_nothing_left(self, backup_file: str) -> None:
-        backup = json.loads((self.cluster.folder / backup_file).read_text())
-        left = sorted({*backup["settings"], *backup["forwards"]} - {*self.values})
+        left = sorted({*self.stored_in(backup_file)} - {*self.values})
         need(not left, "leftover", f"nobody typed {', '.join(left)}")
 
     def check_records(self) -> None:
@@ -200,6 +243,8 @@ class Properties:
 
     def check_verdict(self, down: Json, before: Json, outage_s: float) -> None:
         """`before` is the status before `down`, at which no call could be routed for `outage_s`."""
+        self.note_verdict("the run", down)
+
         verdict = json.loads((self.cluster.folder / down["run"] / "verdict.json").read_text())
         failed = {check["id"]: check["observed"] for check in verdict["checks"] if check["verdict"] == "fail"}
         if self.only_copies > 0 and verdict["ledger"]["lost"] <= self.only_copies:

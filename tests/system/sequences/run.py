@@ -15,98 +15,89 @@ Prints a line for each sequence, a script that repeats each failed one, and `N p
 # With --hosts, which needs root, a sequence runs on ssh hosts that also go off, come back, reboot, or lose only ssh. After each step,
 # every host that answers has the rules of the listed faults, and after `down --destroy` each is as it was. No folder is lost there.
 #
+# With --against, a seed draws the habits of users instead (habits.py), and a release gets the same commands. What passes there must pass
+# here, and what is kept there must be kept here (against.py).
+#
 # A new kind of step is a class in steps.py and a method in draw.py. It changes what the seeds draw, so choose those of ./check anew.
 import argparse
-import os
-import shutil
 import signal
 import sys
-import tempfile
-import threading
 import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 
 sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[2] / "compat"))
 
+from against import Comparison
+from chance import seeds_of
 from cluster import Cluster
 from draw import draw
+from habits import draw_habits
 from hosts import HostsCluster, draw_on_hosts
-from properties import Properties, Violation
-from steps import Sequence, Unplayable
-
-CHECKOUT = Path(__file__).resolve().parents[3]
-stopping = threading.Event()
+from player import Played, Player, stopping
+from releases import CHECKOUT, NoHistory, Release, chosen, program_of
+from steps import Unplayable
 
 
-def play(cluster: Cluster, sequence: Sequence) -> None:
-    """Raises the first violation."""
-    properties = Properties(cluster)
-    cluster.write_file("site.yaml", sequence.site.topology(cluster.name))
-
-    for step in sequence.steps:
-        if stopping.is_set():
-            raise Unplayable("interrupted")
-        step.play(cluster, properties)
+def failure_of(seed: int, played: Played, options: argparse.Namespace) -> str:
+    again = [sys.argv[0], str(seed)]
+    if options.hosts:
+        again.append("--hosts")
+    if options.against:
+        again += ["--against", options.against]
+    return f"\n{played.violation}\n\n{played.script}\nagain: {' '.join(again)}"
 
 
-def keep(cluster: Cluster, folder: Path) -> None:
-    """Keeps the script, what the commands said, the recorded runs, and the state of the stopped cluster."""
-    cluster.run(["down"])
-    (cluster.folder / "repeat.sh").write_text(cluster.script())
-
-    def sockets(parent: str, names: list[str]) -> list[str]:
-        return [name for name in names if Path(parent, name).is_socket()]
-
-    shutil.rmtree(folder, ignore_errors=True)
-    shutil.copytree(cluster.folder, folder, symlinks=True, ignore=sockets)
-
-
-def try_seed(seed: int, options: argparse.Namespace) -> tuple[str, str]:
+def try_seed(seed: int, releases: list[Release], options: argparse.Namespace) -> tuple[str, str]:
     """Returns passed, failed or skipped, and the text to print."""
-    sequence = draw_on_hosts(seed) if options.hosts else draw(seed)
+    draws = draw_on_hosts if options.hosts else draw
+    sequence = draw_habits(seed) if releases else draws(seed)
+    player = Player(seed, sequence, HostsCluster if options.hosts else Cluster)
     began = time.monotonic()
 
-    with tempfile.TemporaryDirectory(prefix="sequence-") as folder:
-        # Network namespaces are named after the cluster, so its name is unique on this machine.
-        kind = HostsCluster if options.hosts else Cluster
-        cluster = kind(options.program, Path(folder), f"s{seed}-{os.getpid()}", sequence.site, sequence.backend)
-        outcome, details = "passed", ""
-        try:
-            play(cluster, sequence)
-        except Unplayable as reason:
-            outcome, details = "skipped", f"\n  {str(reason).strip()}"
-        except Violation as violation:
-            outcome, details = "failed", f"\n{str(violation).strip()}\n\n{cluster.script()}\nagain: {sys.argv[0]} {seed}"
-            details += " --hosts" if options.hosts else ""
-            if options.keep:
-                keep(cluster, options.keep / str(seed))
-        finally:
-            cluster.destroy()
+    outcome, details = "passed", ""
+    try:
+        played = player.play(options.program, keep_in=options.keep)
+        if played.violation:
+            outcome, details = "failed", failure_of(seed, played, options)
+
+        for release in releases:
+            differs, text = Comparison(player, options.program, release, played).tell(shrinks=not options.whole)
+            details += text
+            if differs:
+                outcome = "failed"
+                details += f"again: {sys.argv[0]} {seed} --against {release}"
+    except Unplayable as reason:
+        outcome, details = "skipped", f"\n  {str(reason).strip()}"
 
     where = " ".join([sequence.site.name, *sequence.backend.options()])
     return outcome, f"seed {seed} {outcome}: {where}, {len(sequence.steps)} steps, {time.monotonic() - began:.0f} s{details}"
 
 
-def seeds_of(word: str) -> range:
-    first, _, last = word.partition("..")
-    return range(int(first), int(last or first) + 1)
+def parse() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("seeds", nargs="+", type=seeds_of, metavar="A[..B]")
+    parser.add_argument("--program", type=program_of, default=CHECKOUT / "rehome", metavar="PATH",
+                        help="a built checkout, a command or the version of a release")
+    parser.add_argument("--jobs", type=int, default=3, metavar="N", help="clusters at a time (default: 3)")
+    parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the files of each sequence with a violation in DIR/SEED")
+    parser.add_argument("--whole", action="store_true", help="do not shrink a sequence that differs from a release")
 
-
-def program_of(word: str) -> Path:
-    path = Path(word).resolve()
-    return path / "rehome" if path.is_dir() else path
+    kind = parser.add_mutually_exclusive_group()
+    kind.add_argument("--hosts", action="store_true", help="on ssh hosts, which also fail; needs root")
+    kind.add_argument("--against", metavar="VERSION|all", help="draw users' habits, and type them to that release too")
+    return parser.parse_args()
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("seeds", nargs="+", type=seeds_of, metavar="A[..B]")
-    parser.add_argument("--program", type=program_of, default=CHECKOUT / "rehome", metavar="PATH", help="a built checkout, or a command")
-    parser.add_argument("--jobs", type=int, default=3, metavar="N", help="clusters at a time (default: 3)")
-    parser.add_argument("--hosts", action="store_true", help="on ssh hosts, which also fail; needs root")
-    parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the files of each failed sequence in DIR/SEED")
-    options = parser.parse_args()
+    try:
+        options = parse()
+        releases = chosen(options.against) if options.against else []
+    except NoHistory as reason:
+        print(f"skip: {reason}")
+        return 0
 
     # Each sequence ends after its present step, and takes its cluster down.
     for number in (signal.SIGINT, signal.SIGTERM):
@@ -114,7 +105,7 @@ def main() -> int:
 
     counts: Counter[str] = Counter()
     with ThreadPoolExecutor(options.jobs) as pool:
-        tries = [pool.submit(try_seed, seed, options) for seeds in options.seeds for seed in seeds]
+        tries = [pool.submit(try_seed, seed, releases, options) for seeds in options.seeds for seed in seeds]
         for done in as_completed(tries):
             outcome, text = done.result()
             counts[outcome] += 1

@@ -23,8 +23,8 @@ phones: [{{first: 1001, count: 20, group: home, fleet: fleet}}]
 gateways: [{{name: gw1, channels: 20, group: home, fleet: fleet}}]
 skills: [{{name: sales, number: 5101}}]
 dialled: [{{number: "80001", group: home, skill: sales, pair: 5000}}]
-agents: [{{first: 5001, count: 4, phone: 1001, skill: sales, pair: 5000}}]
-traffic: {{seed: 7, agent_calls_per_second: 2, phone_calls_per_second: 0.5, talk: 600ms, wrapup: 200ms, ring: 200ms, patience: 3s}}
+agents: [{{first: 5001, count: {agents}, phone: 1001, skill: sales, pair: 5000}}]
+traffic: {{seed: 7, {traffic}, wrapup: 200ms, ring: 200ms, patience: 3s}}
 """
 
 
@@ -35,6 +35,8 @@ class Site:
     spares: tuple[str, ...] = ()
     controllers: tuple[str, ...] = ("icma",)
     partition: str = "refuse"
+    agents: int = 4
+    traffic: str = "agent_calls_per_second: 2, phone_calls_per_second: 0.5, talk: 600ms"
 
     pgs = ("pga", "pgb")
 
@@ -58,7 +60,7 @@ class Site:
 
         controllers = [f"  - {{name: {name}, side: {name[-1].upper()}, host: {host}}}" for host, name in enumerate(self.controllers, 31)]
         return TOPOLOGY.format(name=cluster, partition=self.partition, nodes="\n".join(nodes), controllers="\n".join(controllers),
-                               subscribers=", ".join(self.nodes[1:4]))
+                               subscribers=", ".join(self.nodes[1:4]), agents=self.agents, traffic=self.traffic)
 
 
 SMALL = Site("small")

@@ -49,7 +49,7 @@ class Command(Step):
 @dataclass
 class Write(Step):
     key: str  # a phone's number, or the name of a setting
-    value: str
+    value: str  # `off` takes a forward away
     node: str | None = None
     interruption: Interruption | None = None
 
@@ -57,7 +57,8 @@ class Write(Step):
         words = ["forward", self.key, self.value] if self.key.isdigit() else ["config", "set", f"{self.key}={self.value}"]
         if self.node:
             words += ["--node", self.node]
-        properties.note_write(self.key, self.value, type_checked(cluster, properties, words, self.interruption))
+        result = type_checked(cluster, properties, words, self.interruption)
+        properties.note_write(self.key, None if self.value == "off" else self.value, result)
 
 
 @dataclass
@@ -75,11 +76,12 @@ class ChangeMember(Step):
 @dataclass
 class Backup(Step):
     interruption: Interruption | None = None
+    file: str = "registry.json"
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
-        result = type_checked(cluster, properties, ["raft", "backup", "registry.json", "--json"], self.interruption)
+        result = type_checked(cluster, properties, ["raft", "backup", self.file, "--json"], self.interruption)
         if result.json().get("complete"):
-            properties.check_writes("registry.json")
+            properties.check_writes(self.file)
 
 
 @dataclass
