@@ -317,7 +317,7 @@ static void check_options(const struct options *o)
 }
 
 const struct options_spec command_tcd_spec = {
-    .examples = "rehome tcd\nrehome tcd --check\nrehome tcd --call 20786-200",
+    .examples = "rehome tcd\nrehome tcd --check\nrehome tcd --call last",
     .lacks = OPTIONS_NO_WAIT,
     .doc = "The call records.",
     .rows = {{"check", 0, NULL, "judge them against what the fleet saw", &check, NULL},

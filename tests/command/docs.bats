@@ -20,6 +20,8 @@ teardown() {
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
+needs_root() { unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"; }
+
 page() {
     run python3 tests/docs/run.py "$place" "$@"
     echo "$output"
@@ -113,7 +115,7 @@ page() {
 
 # bats test_tags=pages,long
 @test "the commands on the page about faults work as shown" {
-    unshare --net true 2>/dev/null && [ -w /dev/fuse ] || skip "network namespaces and disks are for root"
+    needs_root
     page docs/reference/faults.md
 }
 
@@ -142,6 +144,78 @@ page() {
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others
+}
+
+# examples GROUPS [OPTION...]
+examples() {
+    run python3 -B tests/docs/examples.py "$place" "$@"
+    echo "$output"
+    [ "$status" = 0 ]
+}
+
+@test "an example of a --help that fails, or spoils the verdict, is found" {
+    mv "$place/rehome" "$place/real"
+    cat >"$place/rehome" <<'END'
+#!/bin/sh
+case "$*" in
+--help) ./real --help && printf 'Planted:\n  planted  two wrong examples\n' ;;
+"planted --help") printf '\nfor example:\n  rehome forward 1 2\n  rehome config get\n' ;;
+"down --destroy --verdict") exit 1 ;;
+*) exec ./real "$@" ;;
+esac
+END
+    chmod +x "$place/rehome"
+
+    run -1 python3 -B tests/docs/examples.py "$place" Planted
+    echo "$output"
+    [[ "$output" == *"ends with 64: ./rehome forward 1 2"*"ends with 1: ./rehome down"*"2 examples, 2 findings" ]]
+}
+
+@test "the examples of --help work on a cluster under traffic, and its verdict does not fail" {
+    examples '(?!Break|Play|Plan)'
+}
+
+@test "so do the examples that break the cluster" {
+    needs_root
+    examples Break --backend netns --disks
+}
+
+# bats test_tags=long
+@test "so do those examples with faults of their whole length" {
+    needs_root
+    REHOME_WHOLE=1 examples Break --backend netns --disks
+}
+
+# bats test_tags=long
+@test "so do the examples that play failures or plan a site, which compute for minutes" {
+    needs_root
+    examples 'Play|Plan'
+}
+
+# snippets SEEDS
+snippets() {
+    mapfile -t pages < <(find README.md docs -name '*.md' | sort)
+    run python3 -B tests/docs/snippets.py "$place" "$1" "${pages[@]}"
+    echo "$output"
+    [ "$status" = 0 ]
+}
+
+@test "a piece of a scenario that fails some seeds is found" {
+    printf '%s\n' 'Text.' '```text' '- {step: write, target: sub1, number: 1005, value: 1006}' \
+        '- {step: read, target: sub2, read: linearizable, value: 1007}' '```' >"$BATS_TEST_TMPDIR/page.md"
+    run -1 python3 -B tests/docs/snippets.py "$place" 1..1 "$BATS_TEST_TMPDIR/page.md"
+    echo "$output"
+    [[ "$output" == *"page.md:2: does not pass"*"and not"*1007* ]]
+}
+
+@test "each piece of a scenario in the manual passes five seeds" {
+    snippets 1..5
+}
+
+# bats test_tags=long
+@test "each piece of a scenario in the manual passes on real processes" {
+    needs_root
+    snippets real
 }
 
 # bats test_tags=no-program

@@ -10,8 +10,8 @@ two commands, so a command that only looks at the cluster is repeated until it s
 The transcript of a simulation, of `impact` or of `topology` must have the very figures (transcript.py). With REHOME_WRITE=1 they are
 written into the page instead. A fence of the kind `yaml` whose first line is `# NAME.yaml` is saved under that name.
 
-Some are run in another way: a scenario whose output is not shown runs in virtual time, because each takes a minute; `watch` and
-`--follow` for a moment; ./demo and ./check not at all. A fence of any other kind is not looked at, but a
+Some are run in another way: a scenario whose output is not shown runs in virtual time, because each takes a minute; `watch`, `--follow` and
+an `open` that serves for a moment; ./demo and ./check not at all. A fence of any other kind is not looked at, but a
 `rehome` command in the text itself has to exist, with its options.
 
 tests/system/scenario/run runs the command of ./demo, and gives its output to --demo. There the unit of a time is masked as well, and a
@@ -99,7 +99,7 @@ class Step:
             return re.sub(r" --here\b", "", command)
         if re.match(r"\./rehome watch\b", command):
             return f"printf q | TERM=xterm script -qec '{command}' /dev/null >/dev/null"
-        if "--follow" in command:
+        if "--follow" in command or re.match(r"\./rehome open.* --(sim|listen)", command):
             return f"timeout --preserve-status -s INT 2 {command} >/dev/null || [ $? = 130 ]"
         return command
 
@@ -168,10 +168,15 @@ def type_in(shell, step):
         step.printed.append(line.rstrip("\n"))
 
 
+def shell_in(root: str, commands: int) -> subprocess.Popen[str]:
+    """A shell for type_in, which is ended when so many commands must be over."""
+    return subprocess.Popen(["timeout", str(COMMAND_S * commands), "bash"], cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                            stderr=subprocess.STDOUT, text=True, errors="replace")
+
+
 def play(root, steps):
     """Run the steps of a page."""
-    with subprocess.Popen(["timeout", str(COMMAND_S * len(steps)), "bash"], cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                          stderr=subprocess.STDOUT, text=True, errors="replace") as shell:
+    with shell_in(root, len(steps)) as shell:
         for step in steps:
             end = time.monotonic() + READER_S
             type_in(shell, step)
