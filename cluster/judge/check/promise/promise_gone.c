@@ -2,6 +2,7 @@
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_icm.h"
 
+#include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -127,6 +128,9 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         return;
     }
 
+    struct forwards forwards;
+    forwards_find(h, &forwards);
+
     uint64_t gave_up = 0;
     uint64_t in_time = 0;
     uint64_t early = 0;
@@ -141,10 +145,17 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
         bool timed_out =
             leg->reason == REASON_NO_CONTROLLER &&
             leg->end_us - leg->begin_us >= due - incident_delay_us(h, TOLERANCE_STOPPING_US);
+
+        /* The target of a forward may be busy or unknown, and need not let a caller wait. */
+        const bool elsewhere = !hung_up && leg->reason != REASON_NO_CONTROLLER &&
+                               dial_was_forwarded(&forwards, leg->call);
+        cases_excuse(&ret->cases, elsewhere, "a forward took the caller to another number");
+
         gave_up += hung_up;
         in_time += timed_out;
-        early += !hung_up && !timed_out;
+        early += !hung_up && !timed_out && !elsewhere;
     }
+    forwards_free(&forwards);
 
     check_report(
         ret, check_verdict(ret, gave_up + in_time, early),

@@ -119,6 +119,31 @@ TEST(test_promise_gone__a_caller_who_is_dropped_is_caught)
     good_run_caught("S14-WAIT");
 }
 
+static void forward_caller(const struct history_leg *leg)
+{
+    good_run_event(EVENT_CALL_FORWARDED, GOOD_SUB1, leg->begin_us)->call = leg->call;
+}
+
+TEST(test_promise_gone__a_forwarded_caller_may_get_a_busy_tone)
+{
+    static const char *const ids[] = {"S14-WAIT"};
+    struct history_leg *leg = make();
+    good_legs[good.legs_n++] = *leg; /* this one waits as long as is due */
+
+    leg->call.v++;
+    leg->reason = REASON_BUSY;
+    forward_caller(leg);
+    good_icm_all_pass(ids, 1);
+}
+
+TEST(test_promise_gone__a_forwarded_caller_whom_a_route_point_turns_away_early_is_caught)
+{
+    struct history_leg *leg = make();
+    leg->end_us = REFUSED_BEGIN + 2000 * GOOD_MS;
+    forward_caller(leg);
+    good_run_caught("S14-WAIT");
+}
+
 TEST(test_promise_gone__a_record_that_is_not_delivered_is_caught)
 {
     make();
