@@ -20,7 +20,7 @@ backends: [local, sim]
 target: leader
 triggers: [{name: crash, how: crash, text: it dies}]
 given: [{step: healthy, within: 30s, text: it is healthy}, {step: traffic, within: 15s, count: 10, text: calls are up}]
-then: [{step: look_on, within: 10s, text: calls go on}]
+then: [{step: look_on, within: 10s, text: calls go on}, {step: break, within: 5s, text: a pass needs a fault}]
 finally: [{step: heal, within: 10s, text: all is back}, {step: healthy, within: 30s, text: it is healthy}]
 """
 
