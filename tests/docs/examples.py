@@ -45,7 +45,8 @@ class Special:
 SPECIAL = [
     Special(r"^(up|bench)|--backend netns|--confirm", "it starts a cluster of its own", before=(VERDICT,), spends=True),
     Special(r"^down", "it ends the cluster", spends=True),
-    Special(r"^wait 'nodes.sub2.phones", "it waits for a failover", before=("./rehome kill sub1",)),
+    Special(r"^wait 'nodes.sub2.phones", "it waits for a failover, after which phones go home one by one",
+            before=("./rehome kill sub1",), after=("./rehome start sub1",), spends=True),
     Special(r"--at fault|^(check|report|open) latest|^events --run|^calls --run", "it needs a recorded fault", before=(A_RUN,)),
     Special(r"0\.0\.0\.0:8080", "a test opens no port to other machines", instead="127.0.0.1:0"),
     Special(r"^status .*--at fault", "1 means that the cluster was degraded then", exits="1"),
@@ -53,6 +54,7 @@ SPECIAL = [
     Special(r"^raft remove", "the cluster stays smaller", spends=True),
     Special(r"^raft recover sub2$", "it needs a lost majority, and asks on a terminal",
             before=("./rehome kill pub sub1",), instead=r"\g<0> --yes", spends=True),
+    Special(r"^pg switch", "for some seconds afterwards, `tcd --check` may call a record lost", spends=True),
     Special(r"^tcd --call", "it needs a record", before=("./rehome wait 'icm.icma.tcd_rows > 0' --timeout 60s",)),
     Special(r"^phone 1200 dial .* --stay", "the call would last for ever", after=("./rehome phone 1200 hangup",)),
     Special(r"^start sub1$", "it needs a fault", before=("./rehome kill sub1",)),
