@@ -14,6 +14,7 @@
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 #include "node/runtime/os/whole_file.h"
 
 #include <errno.h>
@@ -446,7 +447,7 @@ static void tell_loss(const struct rescue *r)
     outcome_progress("%s has the registry up to entry %" PRIu64 " of term %" PRIu64 ": %s.", name,
                      r->content.reached.index, r->content.reached.term, counts(&r->content, text));
     if (r->from_aside) {
-        outcome_progress("  That is the log of its old copy, from " DISK_LOSS_OLD_LOG ".");
+        outcome_progress("  That is the log of its old copy, from " WIPED_OLD_LOG ".");
     } else if (r->from_nothing) {
         outcome_progress("  It has lost its log, so all other forwards and settings are given up.");
     }

@@ -1,11 +1,13 @@
 /* wiped: how a process, the command and the judges tell each other that a disk was lost.
  *
  * An empty folder looks like a first start to its process, and an old copy like a restart. Only the
- * command knows better, and it leaves these marker files there. */
+ * command knows better, and it leaves these marker files there. A process knows a stranger's folder
+ * by itself (node/runtime/identity.h). */
 #ifndef NODE_BASE_WIPED_H
 #define NODE_BASE_WIPED_H
 
 #include "node/base/event.h"
+#include "node/base/topology.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -25,9 +27,12 @@
  * of nodes that it may vote for. The node removes it at each start, so the command decides anew. */
 #define WIPED_TRUSTS_FILE "trusts"
 
+/* Where a node's old log is set aside. A recovery may use it as long as the node abstains. */
+#define WIPED_OLD_LOG "raft.old-copy"
+
 #define WIPED_WHY_EMPTY   "its folder was empty"
 #define WIPED_WHY_OLD     "its folder was an old copy"
-#define WIPED_WHY_FOREIGN "its folder was another's"
+#define WIPED_WHY_FOREIGN "its folder was foreign"
 #define WIPED_WHY_NO_LOG  "its log or database was gone"
 #define WIPED_WHY_NEW     "it is new to the cluster"
 #define WIPED_WHY_MARKED  "its folder was marked"
@@ -36,6 +41,11 @@
 #define WIPED_OLD_TEXT   "old copy"      /* in its place, for an old folder */
 #define WIPED_FAULT_TEXT "power wipe"    /* of the fault that is inferred before either */
 #define WIPED_WAIT_TEXT  "lost its disk" /* of the mds_state of a side that waits for `peer` */
+
+static inline bool wiped_may_abstain(enum proc_kind kind)
+{
+    return kind == PROC_NODE || kind == PROC_ICM;
+}
 
 static inline bool wiped_is_old_start(const struct event *e)
 {

@@ -3,6 +3,7 @@
 #include "node/base/plant.h"
 #include "node/base/wiped.h"
 #include "node/config/topology_file.h"
+#include "node/main/main_identity.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/notify.h"
 #include "node/runtime/os/state.h"
@@ -197,7 +198,7 @@ int main_exit_code(enum err err)
     }
 }
 
-static int make_driver(const struct main_options *options, enum proc_kind kind)
+static int make_driver(struct main_options *options, enum proc_kind kind)
 {
     log_setup(options->name, LOG_INFO);
 
@@ -225,6 +226,8 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
         return EX_IOERR;
     }
 
+    TRY(main_identity_check(options));
+
     listener_raise_limit();
     enum err err = driver_new(&config, &served);
     if (err != ERR_OK) {
@@ -232,6 +235,8 @@ static int make_driver(const struct main_options *options, enum proc_kind kind)
                 err_text(err), options->state_dir, options->keys_dir, options->block);
         return main_exit_code(err);
     }
+
+    TRY(main_identity_stamp(options, driver_keys(served)));
 
     const int numbers[2] = {SIGTERM, SIGINT};
     for (unsigned i = 0; i < 2; i++) {

@@ -4,6 +4,7 @@
 
 #include "node/base/topology.h"
 #include "node/runtime/driver.h"
+#include "node/runtime/identity.h"
 
 struct main_options {
     const char *topology_file;
@@ -15,6 +16,8 @@ struct main_options {
     struct endpoint lan;       /* none: SIP and RTP use the block */
     struct topology topology;
     struct proc_id self;
+    struct identity identity;
+    bool host_knows_cluster; /* its id is from the file beside the topology */
 };
 
 /* Reads the options and the topology, makes the driver, and lets SIGTERM and SIGINT stop it.

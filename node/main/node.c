@@ -2,9 +2,12 @@
 #include "node/process/node.h"
 #include "node/replica/replica_watch.h"
 
+#include "node/base/design.h"
 #include "node/base/memory.h"
+#include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
+#include "node/main/main_identity.h"
 #include "node/main/node_state.h"
 #include "node/replica/replica_rejoin.h"
 #include "node/runtime/os/listen.h"
@@ -16,6 +19,7 @@
 #include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -23,7 +27,7 @@
 #include <sysexits.h>
 #include <unistd.h>
 
-#define JOINED     "joined" /* marker file: the node has stored a term and a vote */
+#define JOINED     NODE_STATE_JOINED
 #define FOLDER_LEN 512
 
 /* To close its files and sockets, libraft gets at least this time and this many loop turns. */
@@ -33,6 +37,7 @@
 #define WATCH_EVERY_MS 10
 
 struct program {
+    const struct main_options *options;
     struct driver *driver;
     struct node *node;
     struct raft_disk *disk;
@@ -45,7 +50,9 @@ struct program {
     uv_prepare_t prepare;
     struct replica_watch watch;
     struct instant watch_due;
-    enum err why; /* the first error of libraft's disk or network */
+    uint64_t cluster_of[PROCS_MAX + 1]; /* by peer, if its last greeting named another cluster */
+    uint64_t joins; /* the cluster of most nodes, if this folder is not of it; otherwise 0 */
+    enum err why;   /* the first error of libraft's disk or network */
 };
 
 static uint64_t memory_kib(void)
@@ -76,6 +83,32 @@ static void on_refused(void *context, enum err why)
 {
     struct program *p = context;
     driver_refused(p->driver, why);
+}
+
+/* A host that was set up by hand has no id of its cluster, so only the other nodes can tell that
+ * its folder is a stranger's. A host with an id is not overruled: it is of another cluster. */
+static void on_greeted(void *context, struct proc_id peer, uint64_t cluster)
+{
+    struct program *p = context;
+    const struct topology *t = &p->options->topology;
+    const bool news = cluster != 0 && cluster != p->cluster_of[peer.v];
+    p->cluster_of[peer.v] = cluster;
+    if (!news) {
+        return;
+    }
+    log_line(LOG_WARN,
+             "event=raft_other_cluster peer=%s theirs=%016" PRIx64 " ours=%016" PRIx64
+             " action=refused",
+             topology_name(t, peer), cluster, p->options->identity.cluster);
+
+    uint64_t agree = 0;
+    PROC_SET_EACH (id, design_nodes(t)) {
+        agree |= p->cluster_of[id.v] == cluster ? proc_set_of(id) : 0;
+    }
+    if (!p->options->host_knows_cluster && members_majority(members_first(t), agree)) {
+        p->joins = cluster;
+        p->node->ended = true;
+    }
 }
 
 static void on_failed(void *context, enum err why, const char *what)
@@ -210,7 +243,7 @@ static enum err fill_book(struct program *p, const struct topology *topology, st
                           struct raft_greeting_peers *book)
 {
     const struct curve_keys *keys = driver_keys(p->driver);
-    *book = (struct raft_greeting_peers){.self = self};
+    *book = (struct raft_greeting_peers){.self = self, .cluster = p->options->identity.cluster};
 
     for (uint16_t v = 1; v <= topology->procs_n && book->n < NODES_MAX; v++) {
         if (topology->procs[v - 1].kind != PROC_NODE) {
@@ -246,8 +279,8 @@ static int prepare_folder(struct program *p, const struct main_options *options,
         state_marker_clear(p->state_dir, WIPED_TRUSTS_FILE);
     }
 
+    TRY(node_state_prepare(options, p->folder, ret_starts, &p->era));
     p->joined = state_marker_exists(options->state_dir, JOINED);
-    TRY(node_state_prepare(options, p->folder, p->joined, ret_starts, &p->era));
 
     if (mkdir(p->folder, 0700) != 0 && errno != EEXIST) {
         fprintf(stderr, "%s cannot be made: %s\n", p->folder, strerror(errno));
@@ -283,12 +316,19 @@ static int open_disk(struct program *p, const struct raft_greeting_peers *book)
         log_line(LOG_WARN, "event=raft_log_torn what=\"%s\" action=cut", text);
     }
 
+    if (identity_write(p->state_dir, IDENTITY_OF_LOG, &p->options->identity) != ERR_OK) {
+        log_line(LOG_ERROR, "event=raft_unusable reason=\"%s cannot be stamped: %s\"", p->folder,
+                 strerror(errno));
+        return EX_IOERR;
+    }
+
     const struct raft_disk_config config = {.loop = driver_loop(p->driver),
                                             .folder = p->folder,
                                             .book = book,
                                             .context = p,
                                             .peer_lost = on_peer_lost,
                                             .refused = on_refused,
+                                            .greeted = on_greeted,
                                             .failed = on_failed,
                                             .waits = on_waits};
     err = raft_disk_new(&config, &p->disk);
@@ -412,13 +452,9 @@ static int serve(struct program *p, const struct main_options *options)
     return shut_down(p, code);
 }
 
-/* Restart with an incarnation above `known`. It uses exec, so that no supervisor is needed. */
-static int restart_above(const struct main_options *options, struct incarnation known, char **argv)
+/* It uses exec, so that no supervisor is needed. */
+static int restart(char **argv)
 {
-    if (state_count_set(options->state_dir, known) != ERR_OK) {
-        return EX_IOERR;
-    }
-
     execvp(argv[0], argv);
     return EX_TEMPFAIL;
 }
@@ -455,6 +491,7 @@ int main(int argc, char **argv)
     static struct main_options options;
     static struct program p;
     p.driver = main_begin(argc, argv, PROC_NODE, &options);
+    p.options = &options;
     p.node = memory_new(1, sizeof *p.node);
 
     struct incarnation known = {0};
@@ -463,8 +500,12 @@ int main(int argc, char **argv)
     sip_secrets_free(&p.secrets);
     free(p.node);
 
+    if (p.joins != 0) {
+        TRY(main_identity_join(&options, p.joins));
+        return restart(argv);
+    }
     if (incarnation_some(known)) {
-        return restart_above(&options, known, argv);
+        return state_count_set(options.state_dir, known) == ERR_OK ? restart(argv) : EX_IOERR;
     }
     return code;
 }

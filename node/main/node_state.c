@@ -1,11 +1,15 @@
 #include "node/main/node_state.h"
 
+#include "node/base/proc_set.h"
 #include "node/base/roster.h"
+#include "node/base/wiped.h"
 #include "node/runtime/os/log.h"
+#include "node/runtime/os/state.h"
 #include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_disk.h"
 #include "node/runtime/raft/raft_era.h"
 #include "node/runtime/raft/raft_install.h"
+#include "node/runtime/raft/raft_read.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -132,7 +136,48 @@ static int follow_carried(const struct main_options *options, const char *folder
     return follow_roster(options, folder, roster, carried);
 }
 
-int node_state_prepare(const struct main_options *options, const char *folder, bool joined,
+/* Whether the log makes the node the only voter of several nodes, as just after a recovery. */
+static bool votes_alone(const struct main_options *options, const char *folder)
+{
+    char text[RAFT_READ_TEXT_LEN];
+    struct raft_read log;
+    const uint64_t self = proc_set_of(options->self);
+    if (members_first(&options->topology).voters == self || !raft_disk_has_vote(folder) ||
+        raft_read_folder(folder, &options->topology, text, &log) != ERR_OK) {
+        return false; /* raft_disk_check reports any damage */
+    }
+
+    const bool alone = log.image.members.voters == self;
+    raft_image_deinit(&log.image);
+    return alone;
+}
+
+/* libraft lets a single voter lead at once, even one that abstains. With an old copy from just
+ * after a recovery, sub2 would lead a cluster of its own beside the one that has grown since. */
+static int shed_lone_log(const struct main_options *options, const char *folder)
+{
+    if (main_abstains(options) == NULL || !votes_alone(options, folder)) {
+        return EX_OK;
+    }
+
+    char aside[WHOLE_FILE_PATH_LEN];
+    snprintf(aside, sizeof aside, "%s/" WIPED_OLD_LOG, options->state_dir);
+    log_line(LOG_WARN,
+             "event=raft_old_log reason=\"it would make the node the only voter\" action=\"moves "
+             "it to %s\"",
+             aside);
+
+    if (state_marker_exists(options->state_dir, NODE_STATE_JOINED)) {
+        state_marker_clear(options->state_dir, NODE_STATE_JOINED);
+    }
+    const enum err err = raft_install_set_aside(folder, aside);
+    if (err != ERR_OK) {
+        return report(folder, "cannot be set aside", err);
+    }
+    return adopt(folder, roster_hash(&options->topology));
+}
+
+int node_state_prepare(const struct main_options *options, const char *folder,
                        struct incarnation *ret_starts, struct registry_era *ret_era)
 {
     const enum err err = raft_install_resume(folder);
@@ -144,9 +189,12 @@ int node_state_prepare(const struct main_options *options, const char *folder, b
     struct raft_image carried = {.snapshot = NULL};
     TRY(read_carried(options, roster, &carried));
 
+    const bool joined = state_marker_exists(options->state_dir, NODE_STATE_JOINED);
     const int code = follow_carried(options, folder, joined, roster, &carried);
     *ret_era = raft_image_era(&carried);
     ret_starts->v = carried.starts;
     raft_image_deinit(&carried);
-    return code;
+
+    TRY(code);
+    return shed_lone_log(options, folder);
 }

@@ -27,6 +27,7 @@ rehome_library(runtime
     SOURCES
         datagrams.c
         driver.c
+        identity.c
         media.c
         media_flows.c
         media_socket.c
@@ -81,6 +82,7 @@ rehome_test(listener USES runtime PACKAGES uv zmq TIMEOUT 60)
 rehome_test(link USES runtime PACKAGES uv zmq TIMEOUT 60)
 
 rehome_test(zcontext USES runtime)
+rehome_test(identity USES runtime)
 rehome_test(journal USES runtime)
 rehome_test(curve_keys USES runtime)
 rehome_test(logger USES runtime TIMEOUT 60)

@@ -116,6 +116,92 @@ waits_for_pub() {
     forwards_to 1041
 }
 
+ALL=(pub sub1 sub2 pga pgb icma fleet recorder)
+
+copy_all_with_a_forward() {
+    up --quiet
+    rehome forward 1040 1041 --quiet
+    rehome down --no-report --quiet
+    copy "${ALL[@]}"
+}
+
+@test "all folders go on from a copy that is older than a recovery, unless a restore follows it" {
+    copy_all_with_a_forward
+    up --quiet
+    rehome forward 1040 1042 --node sub2 --quiet
+    rehome kill pub sub1 --no-wait --quiet
+    rehome raft recover sub2 --yes --quiet
+    rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
+    rehome down --no-report --quiet
+
+    put_back "${ALL[@]}"
+    run -0 up
+    [[ "$output" == *"carried.abandoned"* ]]
+    forwards_to 1041
+    rehome raft --json | jq_true 'all(.nodes[]; .member == "voter")'
+    rehome down --no-report --quiet
+
+    put_back "${ALL[@]}"
+    rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
+    up --quiet
+    forwards_to 1042
+}
+
+@test "a copy from before an edit is refused, until it has the topology of that time" {
+    copy_all_with_a_forward
+    cp "$procs/../topology.yaml" "$copies"
+    up --phones 62 --quiet
+    rehome forward 1040 1042 --quiet
+    rehome down --no-report --quiet
+    put_back "${ALL[@]}"
+
+    run -78 up --phones 62
+    run -78 up
+    [[ "$output" == *"before its last edit"*"topology.yaml"* ]]
+    diff -r "$copies/sub1/raft" "$procs/sub1/raft"
+
+    cp "$copies/topology.yaml" "$procs/.."
+    rm "$procs/../carried"
+    up --quiet
+    forwards_to 1041
+}
+
+@test "an old log in which a node is the only voter does not let it lead" {
+    up --quiet
+    rehome kill pub sub1 --no-wait --quiet
+    rehome raft recover sub2 --yes --quiet
+    rehome kill sub2 --how stop --no-wait --quiet
+    copy sub2
+    rehome start sub2 pub sub1 --quiet
+    rehome raft promote pub --quiet
+    rehome raft promote sub1 --quiet
+    rehome forward 1040 1041 --node pub --quiet
+
+    # With a second loss, the command leaves the old log in place.
+    rehome kill sub1 sub2 --no-wait --quiet
+    rm -r "$procs/sub1"
+    put_back sub2
+    rehome start sub2 sub1 --no-wait --quiet
+    grep 'event=raft_old_log' "$procs/sub2/log"
+    healthy
+    [[ "$(rehome forward 1040 1042 --node sub2 2>&1)" == *"forward 1040 1041"* ]]
+}
+
+@test "a spare that was emptied is no reason to keep an old log" {
+    sed '/name: sub2, role/a\  - {name: sub3, role: subscriber, host: 4, services: [callmanager], member: false}' \
+        deploy/topologies/small.yaml >"$copies/site.yaml"
+    rehome up --topology "$copies/site.yaml" --calls-per-second 0 --quiet
+    rehome kill sub1 sub3 --how stop --no-wait --quiet
+    copy sub1
+    rm -r "$procs/sub3"
+    rehome start sub1 sub3 --quiet
+    rehome kill sub1 --no-wait --quiet
+    put_back sub1
+
+    run -0 rehome start sub1
+    [[ "$output" == *"raft.old-copy"* ]]
+}
+
 @test "a recovery keeps the log of a survivor whose folder is old" {
     up --quiet
     rehome forward 1040 1041 --node sub2 --quiet

@@ -219,6 +219,15 @@ says_all() {
     [[ "$("$REHOME" forward 1005 1008 --node sub2 2>&1)" == *"forward 1005 1006"* ]]
 }
 
+@test "the identities of this format are read" {
+    mkdir -p "$REHOME_HOME"
+    tar -xJf tests/compat/identity-1.tar.xz -C "$REHOME_HOME"
+
+    run -0 "$REHOME" up --topology small --calls-per-second 0
+    [[ "$output" == *"the folder of sub1 is that of sub2"* && "$output" != *"another cluster"* ]]
+    [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
+}
+
 @test "a trimmed run and a trimmed cluster of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/trimmed-1.tar.xz -C "$REHOME_HOME"

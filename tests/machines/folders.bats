@@ -29,3 +29,43 @@ forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true 
     rehome raft recover sub2 --yes --quiet
     eventually 30 forwards_to sub2 1041
 }
+
+@test "a neighbour's folder is set aside, and its events are not fetched" {
+    rehome forward 1040 1041 --quiet
+    rehome kill sub1 --no-wait --quiet
+    rm -r "$MACHINES/disk/sub1/var/lib/rehome/sub1"
+    eventually 10 cp -aT "$MACHINES/disk/pub/var/lib/rehome/pub" "$MACHINES/disk/sub1/var/lib/rehome/sub1"
+    [ "$(rehome events --kind process_start --node pub | grep -c process_start)" = 1 ]
+
+    run -0 rehome start sub1
+    [[ "$output" == *"the folder of sub1 is that of pub"* ]]
+    on sub1 "grep -q ' pub ' $state/sub1/.foreign-pub-*/identity && test -d $state/sub1/raft.old-copy"
+    rehome wait healthy --timeout 60s
+    forwards_to sub1 1041
+    rehome down --json | jq_true '.verdict != "fail"'
+}
+
+@test "all folders go on from a copy, also after a recovery, and in a cluster that was made anew" {
+    each() { while read -r name _; do on "$name" "${1//NAME/$name}"; done <"$MACHINES/list"; }
+    go_back() {
+        rehome down --no-report --quiet
+        each "rm -r $state/NAME && cp -a $state/../copy $state/NAME"
+        rehome "${up[@]}" --calls-per-second 0 --quiet
+        forwards_to sub1 1041
+        rehome raft --json | jq_true 'all(.nodes[]; .member == "voter")'
+    }
+    rehome forward 1040 1041 --quiet
+    rehome down --no-report --quiet
+    each "cp -a $state/NAME $state/../copy"
+
+    rehome "${up[@]}" --calls-per-second 0 --quiet
+    rehome forward 1040 1042 --node sub2 --quiet
+    rehome kill pub sub1 --no-wait --quiet
+    rehome raft recover sub2 --yes --quiet
+    go_back
+
+    rehome down --destroy --no-report --quiet
+    rehome "${up[@]}" --calls-per-second 0 --quiet
+    go_back
+    rehome down --json | jq_true '.verdict != "fail"'
+}

@@ -12,6 +12,8 @@ rehome_library(host
         deploy.c
         descendants.c
         disk_budget.c
+        disk_case.c
+        disk_look.c
         disk_loss.c
         disk_quorum.c
         disk_witness.c
@@ -26,6 +28,7 @@ rehome_library(host
         page_server.c
         privileges.c
         proc.c
+        proc_folder.c
         proc_local.c
         proc_remote.c
         rootless.c
@@ -49,6 +52,7 @@ if(BUILD_TESTING)
 endif()
 rehome_test(clocks USES host)
 rehome_test(clock_drift USES host good_run TIMEOUT 120)
+rehome_test(disk_case USES host)
 rehome_test(disk_quorum USES host)
 rehome_test(disk_witness USES host)
 rehome_test(proc USES host)

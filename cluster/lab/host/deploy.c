@@ -5,6 +5,7 @@
 #include "cluster/terminal/text.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/cti_password.h"
+#include "node/runtime/identity.h"
 #include "node/runtime/raft/raft_image.h"
 #include "node/runtime/sip_secrets.h"
 #include "node/runtime/zmq/curve_keys.h"
@@ -72,6 +73,18 @@ static bool put_carried(FILE *out, const struct cluster *c, const struct machine
     const bool good = !ferror(in);
     fclose(in);
     return good;
+}
+
+/* A cluster gets its id when its machines have shown their folders (disk_loss_settle). */
+static bool put_cluster_id(FILE *out, const struct cluster *c, const struct machines_layout *l)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, IDENTITY_CLUSTER_FILE);
+    if (access(path, F_OK) != 0 && errno == ENOENT) {
+        fprintf(out, "rm -f '%s/" IDENTITY_CLUSTER_FILE "'\n", l->etc);
+        return true;
+    }
+    return put_file(out, path, l->etc, IDENTITY_CLUSTER_FILE, "644");
 }
 
 /* Move aside what an earlier process of the same name has left. */
@@ -146,7 +159,7 @@ static bool put_files(FILE *out, const struct cluster *c, const struct machines_
     /* The carried state comes first: a node that found only the new topology could not start. */
     workdir_path(c, path, sizeof path, "topology.yaml");
     bool good = p->kind != PROC_NODE || put_carried(out, c, l);
-    good = good && put_file(out, path, l->etc, "topology.yaml", "644");
+    good = good && put_file(out, path, l->etc, "topology.yaml", "644") && put_cluster_id(out, c, l);
     for (uint32_t i = 0; i < c->topology.procs_n && good; i++) {
         good = put_key(out, c, l, c->topology.procs[i].name, false);
     }
@@ -409,7 +422,8 @@ static struct machines_job remove_job(const struct cluster *c, const struct mach
                 "rm -rf \"$state/%s\" \"$state/%s.pid\" \"$etc/keys/%s.cert_secret\"\n"
                 "set -- \"$etc\"/keys/*_secret\n"
                 "[ -e \"$1\" ] || (cd \"$etc\" &&"
-                " rm -rf topology.yaml " RAFT_IMAGE_CARRIED " network keys cluster) &&\n"
+                " rm -rf topology.yaml " RAFT_IMAGE_CARRIED " " IDENTITY_CLUSTER_FILE
+                " network keys cluster) &&\n"
                 "{ sync \"$state\" \"$etc/keys\" 2>/dev/null; sync \"$etc\"; }\n",
                 name, name, name);
     } else {

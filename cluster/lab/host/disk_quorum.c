@@ -7,6 +7,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 
 #include <stdio.h>
 
@@ -246,6 +247,6 @@ int disk_quorum_check(const struct cluster *c, const struct cluster_status *s)
     }
     return outcome_error(OUTCOME_UNREACHABLE, next,
                          "every voter lost its disk, so none can lead. %s still has the log of an "
-                         "old copy, in " DISK_LOSS_OLD_LOG,
+                         "old copy, in " WIPED_OLD_LOG,
                          name);
 }

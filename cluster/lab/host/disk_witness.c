@@ -12,9 +12,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define COUNT_LEN 32
+#define EVICTED   ".foreign"
 
 static const char *spare_path(const struct cluster *c, const char *name, const char *file,
                               char ret[WORKDIR_PATH_MAX])
@@ -72,6 +74,30 @@ void disk_witness_restore(const struct cluster *c, const char *name)
 {
     restore_spare(c, name, SPINE_FILE);
     restore_spare(c, name, CALL_LOG_FILE);
+}
+
+static void evict_spare(const struct cluster *c, const char *name, const char *file)
+{
+    char path[WORKDIR_PATH_MAX], spare[WORKDIR_PATH_MAX], aside[WORKDIR_PATH_MAX + sizeof EVICTED];
+    workdir_proc_path(c, name, file, path, sizeof path);
+    snprintf(aside, sizeof aside, "%s" EVICTED, path);
+
+    struct stat theirs, ours;
+    if (access(aside, F_OK) == 0 || stat(path, &theirs) != 0) {
+        return;
+    }
+
+    /* A copy over the folder's files has replaced ours under both links. */
+    if (stat(spare_path(c, name, file, spare), &ours) == 0 && ours.st_ino == theirs.st_ino) {
+        err_ignore(workdir_write(spare, "", 0), "the run then has some events twice");
+    }
+    (void)rename(path, aside);
+}
+
+void disk_witness_evict(const struct cluster *c, const char *name)
+{
+    evict_spare(c, name, SPINE_FILE);
+    evict_spare(c, name, CALL_LOG_FILE);
 }
 
 void disk_witness_forget(const struct cluster *c, const char *name)

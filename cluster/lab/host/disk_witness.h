@@ -40,6 +40,8 @@ uint64_t disk_witness_starts(const struct cluster *c, const char *name);
 void disk_witness_note(const struct cluster *c, const char *name, uint64_t starts);
 /* Link the events and the call log of a process on this machine, before its disk is mounted. */
 void disk_witness_link(const struct cluster *c, struct proc_id id);
+/* Rename the events and the call log of a stranger, which must be neither judged nor deleted. */
+void disk_witness_evict(const struct cluster *c, const char *name);
 /* Put the linked files back into its folder, in place of any copies. */
 void disk_witness_restore(const struct cluster *c, const char *name);
 

@@ -4,6 +4,7 @@
 
 #include "cluster/judge/recording/runfile.h"
 #include "cluster/lab/host/clocks.h"
+#include "cluster/lab/host/disk_look.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "node/base/checksum.h"
@@ -243,20 +244,40 @@ static void report_unreachable(const struct fetch *f, const struct machines_job 
                      topology_name(&f->c->topology, job->to));
 }
 
+/* A shell pattern for the stamps of the folders whose lines are taken. Those of a stranger would be
+ * judged as this run's. Before the run, `up` may yet adopt the folder. */
+static const char *own_stamps(const struct fetch *f, const char *proc, char ret[IDENTITY_TEXT_LEN])
+{
+    const uint64_t cluster = disk_look_cluster_id(f->c);
+    if (f->before_run) {
+        snprintf(ret, IDENTITY_TEXT_LEN, "*");
+    } else if (cluster == 0) {
+        snprintf(ret, IDENTITY_TEXT_LEN, "*' %s '*", proc);
+    } else {
+        snprintf(ret, IDENTITY_TEXT_LEN, "*' %016" PRIx64 " %s '*", cluster, proc);
+    }
+    return ret;
+}
+
 /* The script syncs the file before it reads. Otherwise a power cut could shorten the file below our
  * offset, and we would miss the lines written after the reboot. */
 static struct machines_job lines_job(const struct fetch *f, struct proc_id id, const char *name,
                                      const struct cursor *at)
 {
     const int64_t from = at->there - at->last_n;
+    const char *proc = topology_name(&f->c->topology, id);
+    char own[IDENTITY_TEXT_LEN];
     return machines_job(id,
-                        "f='%s/%s/%s'\nif [ -e \"$f\" ]; then\n"
+                        "d='%s/%s'; f=\"$d/%s\"; stamp=\n"
+                        "[ ! -e \"$d/" IDENTITY_FILE "\" ] || read -r stamp <\"$d/" IDENTITY_FILE
+                        "\"\n"
+                        "case $stamp in '' | %s) ;; *) f= ;; esac\nif [ -e \"$f\" ]; then\n"
                         "size=$(stat -c %%s \"$f\") && echo \"$size\" &&\n"
                         "left=$((size - %" PRId64 ")) && { [ $left -le %d ] || left=%d; } &&\n"
                         "{ [ $size -le %" PRId64 " ] || { sync \"$f\" && tail -c +%" PRId64
                         " \"$f\" | head -c $left; }; }\nfi",
-                        f->layout.state, topology_name(&f->c->topology, id), name, from,
-                        CHUNK_BYTES, CHUNK_BYTES, at->there, from + 1);
+                        f->layout.state, proc, name, own_stamps(f, proc, own), from, CHUNK_BYTES,
+                        CHUNK_BYTES, at->there, from + 1);
 }
 
 /* Fetch the file `name` of a set of processes, to its end. */

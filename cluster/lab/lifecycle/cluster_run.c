@@ -23,6 +23,7 @@
 #include "cluster/lab/lifecycle/evict.h"
 #include "cluster/lab/lifecycle/startup.h"
 #include "cluster/lab/lifecycle/stop_time.h"
+#include "cluster/lab/state/stored_copy.h"
 #include "cluster/lab/state/stored_state.h"
 #include "cluster/lab/state/stored_undo.h"
 #include "cluster/site/topology_notes.h"
@@ -252,7 +253,7 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
 
 static int start_nodes(struct operator_client *o, const struct cluster *c)
 {
-    TRY(disk_loss_accept_restored(c));
+    TRY(disk_loss_settle(c));
     const uint64_t lost = disk_loss_nodes(c);
     TRY(start_kind(c, PROC_NODE, SIDE_NONE));
     if (lost == 0) {
@@ -453,6 +454,7 @@ static int follow_kept(const struct cluster_run_options *options, const struct c
                        struct cluster *c, struct source *source)
 {
     TRY(clear_last_life(last));
+    TRY(stored_copy_go_back(last));
 
     /* Only the first reading told which cluster the file means. Now its phones keep their names. */
     TRY(read_topology(options, &last->topology, c, source));

@@ -5,6 +5,7 @@ rehome_library(state
         stored_backup.c
         stored_changes.c
         stored_commit.c
+        stored_copy.c
         stored_edit.c
         stored_logs.c
         stored_raft.c

@@ -1,6 +1,6 @@
 #include "cluster/lab/state/stored_logs.h"
 
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk_look.h"
 #include "cluster/lab/host/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -23,7 +23,7 @@
 
 struct reading {
     const struct cluster *cluster;
-    uint64_t roster;
+    uint64_t roster, cluster_id;
     uint64_t accepted;         /* their logs count although they abstain, and hold nothing */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
@@ -126,12 +126,20 @@ static int read_log(struct reading *r, struct proc_id id, const char *copy, cons
     return OUTCOME_DONE;
 }
 
+static void note_outdated(struct reading *r, struct proc_id id, const char *folder)
+{
+    r->logs->outdated |= proc_set_of(id);
+    r->logs->stamps[id.v] = (struct raft_stamp){.roster = r->roster};
+    err_ignore(raft_stamp_read(folder, &r->logs->stamps[id.v]), "a log without one is adopted");
+}
+
 /* The node would start with the carried state. An emptied one may have acknowledged entries since,
  * so it is no part of a majority. */
-static int count_carried(struct reading *r, struct proc_id id, bool has_vote)
+static int count_carried(struct reading *r, struct proc_id id, const char *folder, bool has_vote)
 {
     r->carried_counts = true;
     if (has_vote) {
+        note_outdated(r, id, folder);
         r->logs->read |= proc_set_of(id);
         r->logs->ends[id.v] = r->carried.index;
     } else {
@@ -140,19 +148,46 @@ static int count_carried(struct reading *r, struct proc_id id, bool has_vote)
     return OUTCOME_DONE;
 }
 
+/* A node would set a stranger's log aside, and begin with none. */
+static bool is_foreign(struct reading *r, struct proc_id id, const char *copy)
+{
+    static const char *const stamps[] = {IDENTITY_FILE, IDENTITY_OF_LOG};
+    const struct identity own =
+        identity_of(r->cluster_id, topology_name(&r->cluster->topology, id));
+
+    for (size_t i = 0; i < sizeof stamps / sizeof stamps[0]; i++) {
+        char whose[IDENTITY_TEXT_LEN];
+        struct identity stamp;
+        if (identity_read(copy, stamps[i], &stamp) == ERR_OK && identity_is_foreign(&stamp, &own)) {
+            snprintf(r->logs->why[id.v], STORED_LOGS_WHY_LEN, "its log is a copy of that of %s",
+                     identity_describe(&stamp, &own, whose));
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Decide as the node would at its start (node/main/node_state.c). */
 static int read_node(struct reading *r, struct proc_id id)
 {
-    static const char *const files[] = {
-        JOINED,      WIPED_ABSTAINS_FILE,          RAFT_ERA_MARKER "*",
-        FOLDER "/*", FOLDER RAFT_INSTALL_NEW "/*", FOLDER RAFT_INSTALL_OLD "/*",
-        NULL};
+    static const char *const files[] = {JOINED,
+                                        WIPED_ABSTAINS_FILE,
+                                        RAFT_ERA_MARKER "*",
+                                        FOLDER "/*",
+                                        FOLDER RAFT_INSTALL_NEW "/*",
+                                        FOLDER RAFT_INSTALL_OLD "/*",
+                                        IDENTITY_FILE,
+                                        NULL};
     char copy[WORKDIR_PATH_MAX];
     char folder[WORKDIR_PATH_MAX + sizeof FOLDER];
     TRY(state_copy_take(r->cluster, id, files, copy));
     snprintf(folder, sizeof folder, "%s/" FOLDER, copy);
     if (raft_install_resume(folder) != ERR_OK) {
         return outcome_errno(OUTCOME_EXISTS, errno, "cannot write in %s", copy);
+    }
+
+    if (is_foreign(r, id, copy)) {
+        return count_carried(r, id, folder, false);
     }
 
     /* The log of a node that abstains may lack entries that it has acknowledged. */
@@ -165,7 +200,7 @@ static int read_node(struct reading *r, struct proc_id id)
                                        .folder = folder,
                                        .joined = state_marker_exists(copy, JOINED)};
     if (raft_era_is_due(&node, &r->carried)) {
-        return count_carried(r, id, has_vote);
+        return count_carried(r, id, folder, has_vote);
     }
     if (!has_vote && node.joined && !abstains) {
         return outcome_error(OUTCOME_DATA, NULL, "its log is gone");
@@ -180,7 +215,7 @@ static int read_node(struct reading *r, struct proc_id id)
     r->logs->generation = max(r->logs->generation, stamp.generation);
 
     if (r->carried.epoch == 0 && stamp.generation < r->carried.stamp.generation) {
-        return count_carried(r, id, has_vote);
+        return count_carried(r, id, folder, has_vote);
     }
     if (!has_vote) {
         r->logs->empty |= proc_set_of(id);
@@ -196,7 +231,7 @@ static int read_node(struct reading *r, struct proc_id id)
 static int load_old(const struct reading *r, const char *copy, const char *name,
                     struct raft_read *ret)
 {
-    char folder[WORKDIR_PATH_MAX + sizeof DISK_LOSS_OLD_LOG];
+    char folder[WORKDIR_PATH_MAX + sizeof WIPED_OLD_LOG];
     snprintf(folder, sizeof folder, "%s/%s", copy, name);
 
     struct raft_stamp stamp = {.roster = r->roster};
@@ -219,12 +254,12 @@ static int load_old(const struct reading *r, const char *copy, const char *name,
 /* Take the better of the log in place and the one that was set aside. */
 static int read_old(struct reading *r, struct proc_id id)
 {
-    static const char *const files[] = {FOLDER "/*", DISK_LOSS_OLD_LOG "/*", NULL};
+    static const char *const files[] = {FOLDER "/*", WIPED_OLD_LOG "/*", NULL};
     char copy[WORKDIR_PATH_MAX];
     TRY(state_copy_take(r->cluster, id, files, copy));
 
     struct raft_read in_place = {.image.snapshot = NULL}, aside = in_place;
-    const int of_aside = load_old(r, copy, DISK_LOSS_OLD_LOG, &aside);
+    const int of_aside = load_old(r, copy, WIPED_OLD_LOG, &aside);
     const int of_in_place = load_old(r, copy, FOLDER, &in_place);
     const bool is_aside = is_newer(&aside.image, &in_place.image);
     struct raft_read *best = is_aside ? &aside : &in_place;
@@ -272,6 +307,20 @@ static int read_nodes(struct reading *r, uint64_t nodes)
     return read_each(r, r->logs->abstaining, read_old);
 }
 
+/* A stopped cluster may be about to take the id of its folders. */
+static uint64_t cluster_id_of(const struct cluster *c)
+{
+    if (workdir_running(&c->workdir, c->name)) {
+        return disk_look_cluster_id(c);
+    }
+
+    struct disk_look_whole *whole = memory_new(1, sizeof *whole);
+    disk_look_at_all(c, whole);
+    const uint64_t id = whole->cluster_id;
+    free(whole);
+    return id;
+}
+
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 {
     return stored_logs_read_some(c, design_nodes(&c->topology), 0, ret);
@@ -282,6 +331,7 @@ int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t acce
 {
     struct reading r = {.cluster = c,
                         .roster = roster_hash(&c->topology),
+                        .cluster_id = cluster_id_of(c),
                         .accepted = accepted,
                         .logs = memory_new(1, sizeof *r.logs)};
     const int code = read_nodes(&r, nodes);

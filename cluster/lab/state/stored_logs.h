@@ -23,6 +23,9 @@ struct stored_logs {
     uint64_t aside; /* those of `old` whose best log is the one that was set aside */
     char why[PROCS_MAX + 1][STORED_LOGS_WHY_LEN]; /* by node: why it is in neither set */
 
+    uint64_t outdated;                       /* the carried state would replace their logs */
+    struct raft_stamp stamps[PROCS_MAX + 1]; /* of those logs */
+
     /* These logs were not read, but may be sound. The rest are damaged or gone. */
     uint64_t unreadable; /* reading failed */
     uint64_t unreached;  /* the machine does not answer */

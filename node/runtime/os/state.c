@@ -3,6 +3,7 @@
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/whole_file.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -10,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -141,4 +143,53 @@ void state_marker_clear(const char *dir, const char *what)
     if (at >= 0) {
         close(at);
     }
+}
+
+static bool stays(const char *name, const char *const stay[])
+{
+    for (size_t i = 0; stay[i] != NULL; i++) {
+        if (strcmp(name, stay[i]) == 0) {
+            return true;
+        }
+    }
+    return name[0] == '.' || strcmp(name, STATE_LOST_FOUND) == 0;
+}
+
+static enum err move_into(const char *dir, const char *into, const char *name)
+{
+    char from[WHOLE_FILE_PATH_LEN], to[WHOLE_FILE_PATH_LEN];
+    snprintf(from, sizeof from, "%s/%s", dir, name);
+    snprintf(to, sizeof to, "%s/%s/%s", dir, into, name);
+    return whole_file_rename(from, to) == ERR_OK || errno == ENOENT ? ERR_OK : ERR_IO;
+}
+
+static enum err sweep(DIR *list, const char *dir, const char *into, const char *const stay[],
+                      const char *last)
+{
+    if (mkdirat(dirfd(list), into, 0700) != 0) {
+        return ERR_IO;
+    }
+
+    for (const struct dirent *e = readdir(list); e != NULL; e = readdir(list)) {
+        if (!stays(e->d_name, stay) && strcmp(e->d_name, last) != 0) {
+            TRY(move_into(dir, into, e->d_name));
+        }
+    }
+
+    TRY(move_into(dir, into, last));
+    return fsync(dirfd(list)) == 0 ? ERR_OK : ERR_IO;
+}
+
+enum err state_sweep(const char *dir, const char *into, const char *const stay[], const char *last)
+{
+    DIR *list = opendir(dir);
+    if (list == NULL) {
+        return ERR_IO;
+    }
+
+    const enum err err = sweep(list, dir, into, stay, last);
+    const int error = errno;
+    closedir(list);
+    errno = error;
+    return err;
 }

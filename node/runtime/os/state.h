@@ -11,6 +11,8 @@
 #define STATE_COUNT_FILE "incarnation"
 #define STATE_COUNT_MAX  (1u << 30) /* no process starts that often: a higher number is damage */
 
+#define STATE_LOST_FOUND "lost+found" /* of a folder that is a file system of its own */
+
 /* Increment the number in DIR/incarnation, which counts the starts of the process. The new number
  * is on disk before it is returned.
  *
@@ -32,5 +34,12 @@ bool state_marker_exists(const char *dir, const char *what);
 bool state_marker_read(const char *dir, const char *what, char *ret_line, size_t size);
 /* Remove a marker, durably. After a failure, which is logged, the next start finds it again. */
 void state_marker_clear(const char *dir, const char *what);
+
+/* Make the folder DIR/`into`, and durably move all that DIR holds there, the file `last` after the
+ * others. Hidden files stay, and so do those in `stay`, which ends with NULL.
+ *
+ * Errors   ERR_IO  see errno; nothing is logged */
+MUST_CHECK enum err state_sweep(const char *dir, const char *into, const char *const stay[],
+                                const char *last);
 
 #endif

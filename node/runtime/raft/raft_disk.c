@@ -601,6 +601,7 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
                                         .context = config->context,
                                         .peer_lost = config->peer_lost,
                                         .refused = config->refused,
+                                        .greeted = config->greeted,
                                         .failed = config->failed};
     raft_tcp_init(&d->transport, &net);
 

@@ -21,6 +21,8 @@ struct raft_disk_config {
     void (*peer_lost)(void *context, struct proc_id peer);
     /* A connection was refused because it is not from a node of this cluster. */
     void (*refused)(void *context, enum err why);
+    /* As in struct raft_tcp_config. */
+    void (*greeted)(void *context, struct proc_id peer, uint64_t cluster);
     /* Storage failed (ERR_IO), or the port is taken (ERR_IN_USE): log `what` and end the process;
      * the log is not trusted any more. */
     void (*failed)(void *context, enum err why, const char *what);

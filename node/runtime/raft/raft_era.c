@@ -2,6 +2,7 @@
 
 #include "node/base/proc_set.h"
 #include "node/runtime/os/state.h"
+#include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_disk.h"
 #include "node/runtime/raft/raft_install.h"
 
@@ -67,7 +68,9 @@ enum err raft_era_enter(const struct raft_era_node *node, const struct raft_imag
 {
     if (raft_era_is_due(node, image)) {
         if (!is_survivor(node, image)) {
-            TRY(raft_install_set_aside(node->folder));
+            char aside[WHOLE_FILE_PATH_LEN];
+            snprintf(aside, sizeof aside, "%s" RAFT_INSTALL_ASIDE, node->folder);
+            TRY(raft_install_set_aside(node->folder, aside));
         }
         TRY(raft_install_image(node->folder, image, node->topology));
     }

@@ -21,7 +21,7 @@ struct raft_era_node {
 bool raft_era_is_due(const struct raft_era_node *node, const struct raft_image *image);
 
 /* Install the image if it is due, and note that the node has entered its era. A log that the image
- * was not made from is set aside (raft_install_set_aside). It can be repeated after any error.
+ * was not made from moves to FOLDER.before-recovery. It can be repeated after any error.
  * Errors   ERR_IO  see errno */
 MUST_CHECK enum err raft_era_enter(const struct raft_era_node *node,
                                    const struct raft_image *image);

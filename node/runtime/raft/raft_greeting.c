@@ -5,7 +5,9 @@
 #include <string.h>
 
 #define MAGIC_LEN   8
-#define NAME_PREFIX 6 /* the leading bytes of the magic, the same in every version */
+#define NAME_PREFIX 6  /* the leading bytes of the magic, the same in every version */
+#define TAG_AT      16 /* in a nonce, after its random bytes */
+#define CLUSTER_AT  (TAG_AT + MAGIC_LEN)
 #define PROOF_TEXT  (1 + MAGIC_LEN + 8 + 8 + 2 * RAFT_GREETING_NONCE_LEN)
 
 _Static_assert(RAFT_GREETING_KEY_LEN == crypto_box_BEFORENMBYTES, "a Diffie-Hellman secret");
@@ -13,6 +15,7 @@ _Static_assert(RAFT_GREETING_KEY_LEN == crypto_auth_KEYBYTES, "is a key for an H
 _Static_assert(RAFT_GREETING_PROOF_LEN == crypto_auth_BYTES, "a proof is an HMAC");
 
 static const uint8_t magic[MAGIC_LEN] = {'R', 'H', 'R', 'A', 'F', 'T', '0', '1'};
+static const uint8_t tag[MAGIC_LEN] = {'C', 'L', 'U', 'S', 'T', 'E', 'R', '1'};
 static const uint8_t purpose[] = "rehome raft greeting";
 
 enum side_of_wire { DIALLER = 'D', LISTENER = 'L' };
@@ -75,6 +78,16 @@ static uint8_t *nonce_of(struct raft_greeting *g, enum side_of_wire side)
     return g->nonces + (side == DIALLER ? 0 : RAFT_GREETING_NONCE_LEN);
 }
 
+static void draw_nonce(struct raft_greeting *g, enum side_of_wire own)
+{
+    uint8_t *nonce = nonce_of(g, own);
+    randombytes_buf(nonce, RAFT_GREETING_NONCE_LEN);
+    if (g->cluster != 0) {
+        memcpy(nonce + TAG_AT, tag, sizeof tag);
+        put_u64(nonce + CLUSTER_AT, g->cluster);
+    }
+}
+
 /* Build the bytes that `prover` signs. `own` is this node's end of the connection. */
 static void proof_text(const struct raft_greeting *g, enum side_of_wire prover,
                        enum side_of_wire own, uint8_t ret_text[PROOF_TEXT])
@@ -121,8 +134,8 @@ void raft_greeting_hello(struct raft_greeting *g, const struct raft_greeting_pee
                          const struct raft_greeting_peer *peer,
                          uint8_t ret_hello[RAFT_GREETING_HELLO_LEN])
 {
-    *g = (struct raft_greeting){.self = book->self, .peer = peer};
-    randombytes_buf(nonce_of(g, DIALLER), RAFT_GREETING_NONCE_LEN);
+    *g = (struct raft_greeting){.self = book->self, .peer = peer, .cluster = book->cluster};
+    draw_nonce(g, DIALLER);
 
     memcpy(ret_hello, magic, sizeof magic);
     put_u64(ret_hello + MAGIC_LEN, book->self.v);
@@ -140,9 +153,9 @@ enum err raft_greeting_answer(struct raft_greeting *g, const struct raft_greetin
         return ERR_PERMISSION;
     }
 
-    *g = (struct raft_greeting){.self = book->self, .peer = peer};
+    *g = (struct raft_greeting){.self = book->self, .peer = peer, .cluster = book->cluster};
     memcpy(nonce_of(g, DIALLER), hello + MAGIC_LEN + 8, RAFT_GREETING_NONCE_LEN);
-    randombytes_buf(nonce_of(g, LISTENER), RAFT_GREETING_NONCE_LEN);
+    draw_nonce(g, LISTENER);
 
     memcpy(ret_answer, magic, sizeof magic);
     memcpy(ret_answer + MAGIC_LEN, nonce_of(g, LISTENER), RAFT_GREETING_NONCE_LEN);
@@ -166,4 +179,16 @@ enum err raft_greeting_admit(const struct raft_greeting *g,
                              const uint8_t proof[RAFT_GREETING_PROOF_LEN])
 {
     return verify(g, LISTENER, proof);
+}
+
+uint64_t raft_greeting_other_cluster(const struct raft_greeting *g)
+{
+    for (size_t at = 0; at < sizeof g->nonces && g->cluster != 0; at += RAFT_GREETING_NONCE_LEN) {
+        const uint8_t *nonce = g->nonces + at;
+        const uint64_t cluster = get_u64(nonce + CLUSTER_AT);
+        if (memcmp(nonce + TAG_AT, tag, sizeof tag) == 0 && cluster != g->cluster) {
+            return cluster;
+        }
+    }
+    return 0;
 }

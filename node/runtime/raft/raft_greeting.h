@@ -8,7 +8,10 @@
  *     dialler ── PROOF   proof of the dialler               ──► listener
  *
  * A proof is an HMAC over the prover's role, both node ids and both nonces, under a key that only
- * the two can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here. */
+ * the two can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here.
+ *
+ * The second half of a nonce is a tag and the id of the sender's cluster, which the proofs thus
+ * cover. Releases before 1.5 send random bytes there, and take these for random, too. */
 #ifndef NODE_RUNTIME_RAFT_RAFT_GREETING_H
 #define NODE_RUNTIME_RAFT_RAFT_GREETING_H
 
@@ -36,6 +39,7 @@ struct raft_greeting_peer {
 /* The nodes that may connect to this one, with their addresses and shared keys. */
 struct raft_greeting_peers {
     struct proc_id self;
+    uint64_t cluster; /* the id in this node's folder (node/runtime/identity.h); 0: unknown */
     uint32_t n;
     struct raft_greeting_peer peers[NODES_MAX];
 };
@@ -56,6 +60,7 @@ const struct raft_greeting_peer *raft_greeting_peer(const struct raft_greeting_p
 struct raft_greeting {
     struct proc_id self;
     const struct raft_greeting_peer *peer;       /* as claimed; proven only after the last step */
+    uint64_t cluster;                            /* this node's */
     uint8_t nonces[2 * RAFT_GREETING_NONCE_LEN]; /* the dialler's, then the listener's */
 };
 
@@ -86,5 +91,9 @@ MUST_CHECK enum err raft_greeting_prove(struct raft_greeting *g,
  * Errors  ERR_PERMISSION  the dialler is not the peer */
 MUST_CHECK enum err raft_greeting_admit(const struct raft_greeting *g,
                                         const uint8_t proof[RAFT_GREETING_PROOF_LEN]);
+
+/* After the last step: the id of the peer's cluster, if both know theirs and the two differ.
+ * libraft must then not get the connection. Otherwise 0. */
+uint64_t raft_greeting_other_cluster(const struct raft_greeting *g);
 
 #endif

@@ -135,14 +135,12 @@ enum err raft_install_resume(const char *folder)
     return remove_folder(f.old);
 }
 
-enum err raft_install_set_aside(const char *folder)
+enum err raft_install_set_aside(const char *folder, const char *aside)
 {
     if (is_missing(folder)) {
         return ERR_OK;
     }
 
-    char aside[WHOLE_FILE_PATH_LEN];
-    snprintf(aside, sizeof aside, "%s" RAFT_INSTALL_ASIDE, folder);
     TRY(remove_folder(aside));
     return whole_file_rename(folder, aside);
 }

@@ -18,9 +18,9 @@
 MUST_CHECK enum err raft_install_image(const char *folder, const struct raft_image *image,
                                        const struct topology *topology);
 
-/* Rename the folder, if it exists, to FOLDER.before-recovery, in place of any earlier one.
+/* Rename the folder, if it exists, to `aside`, in place of any earlier one.
  * Errors   ERR_IO  see errno */
-MUST_CHECK enum err raft_install_set_aside(const char *folder);
+MUST_CHECK enum err raft_install_set_aside(const char *folder, const char *aside);
 
 /* Finish or discard an installation that was interrupted. Call it before looking at the folder.
  * Errors   ERR_IO  see errno */

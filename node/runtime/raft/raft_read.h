@@ -11,8 +11,9 @@ struct raft_read {
     uint64_t current_term;   /* may be later than the term of the last entry */
 };
 
-/* Read `folder`, which must be a copy: libraft renames and truncates files as it loads them. The
- * caller has compared the folder's stamp with `topology`; the image's stamp stays zero.
+/* Read `folder`, which must be a copy unless its own node reads it: libraft renames and truncates
+ * files as it loads them. The caller has compared the folder's stamp with `topology`; the image's
+ * stamp stays zero.
  *
  * ret_text  after an error but ERR_UNKNOWN, a sentence that names the file or the folder
  * Errors    ERR_UNKNOWN  it holds no entry and no snapshot

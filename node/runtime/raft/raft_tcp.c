@@ -215,6 +215,23 @@ static bool send_bytes(struct greeter *g, const uint8_t *bytes, size_t len)
     return uv_try_write((uv_stream_t *)g->tcp, &buf, 1) == (int)len;
 }
 
+/* Both ends take the handshake this far, so that both learn of a difference. */
+static void end_handshake(struct greeter *g)
+{
+    const struct raft_tcp_config *config = &g->net->config;
+    const uint64_t other = raft_greeting_other_cluster(&g->greeting);
+    if (config->greeted != NULL) {
+        config->greeted(config->context, g->greeting.peer->id, other);
+    }
+
+    if (other != 0) {
+        refuse(g, ERR_PERMISSION);
+        return;
+    }
+    uv_read_stop((uv_stream_t *)g->tcp);
+    hand_over(g);
+}
+
 static void on_step(struct greeter *g)
 {
     uint8_t answer[RAFT_GREETING_LEN_MAX];
@@ -249,9 +266,7 @@ static void on_step(struct greeter *g)
         g->wanted = RAFT_GREETING_PROOF_LEN;
         return;
     }
-
-    uv_read_stop((uv_stream_t *)g->tcp);
-    hand_over(g);
+    end_handshake(g);
 }
 
 static void on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)

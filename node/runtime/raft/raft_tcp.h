@@ -26,6 +26,9 @@ struct raft_tcp_config {
     void (*peer_lost)(void *context, struct proc_id peer);
     /* A connection was refused. */
     void (*refused)(void *context, enum err why);
+    /* A peer has proved its key, and its folder is of another cluster; with `cluster` 0, of this
+     * one. It may be NULL. */
+    void (*greeted)(void *context, struct proc_id peer, uint64_t cluster);
     /* This node cannot listen on its address. libraft gets the error too, and does not start. */
     void (*failed)(void *context, enum err why, const char *what);
 };

@@ -153,3 +153,28 @@ TEST(test_raft_greeting__an_invalid_public_key_is_refused)
                      ERR_INVALID);
     assert_int_equal(book.n, 0);
 }
+
+/* A node without an id greets as one of a release before 1.5 does. */
+TEST(test_raft_greeting__both_ends_learn_of_another_cluster_if_both_know_theirs)
+{
+    static const struct {
+        uint64_t dialler, listener;
+        bool differ;
+    } rows[] = {{7, 7, false}, {7, 0, false}, {0, 7, false}, {0, 0, false}, {7, 8, true}};
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        struct ends e;
+        begin_handshake(&e);
+        e.at_dialler.cluster = rows[i].dialler;
+        e.at_listener.cluster = rows[i].listener;
+        raft_greeting_hello(&e.dialler, &e.at_dialler, e.dialler.peer, e.hello);
+
+        assert_int_equal(answer(&e), ERR_OK);
+        assert_int_equal(prove(&e), ERR_OK);
+        assert_int_equal(admit(&e), ERR_OK);
+        assert_int_equal(raft_greeting_other_cluster(&e.dialler),
+                         rows[i].differ ? rows[i].listener : 0);
+        assert_int_equal(raft_greeting_other_cluster(&e.listener),
+                         rows[i].differ ? rows[i].dialler : 0);
+    }
+}

@@ -1,0 +1,64 @@
+#include "cluster/lab/host/disk_case.h"
+
+#include "node/base/wiped.h"
+
+/* Whether the folder is from an earlier start, or from earlier in the last one. */
+static bool is_behind(const struct disk_case_facts *f)
+{
+    if (f->count != f->reached.incarnation) {
+        return f->count != 0 && f->count < f->reached.incarnation;
+    }
+    return f->last.incarnation == f->count && f->last.seq < f->reached.seq;
+}
+
+enum disk_case disk_case_of(const struct disk_case_facts *f)
+{
+    if (f->restored_with_all) {
+        return DISK_CASE_RESTORED;
+    }
+    if (f->foreign) {
+        return DISK_CASE_FOREIGN;
+    }
+    if (!f->has_run) {
+        /* It knows as little as a side that has lost its disk. */
+        return f->kind == PROC_ICM && f->introduced ? DISK_CASE_NEW : DISK_CASE_SOUND;
+    }
+
+    if (f->empty) {
+        return DISK_CASE_EMPTY;
+    }
+    if (is_behind(f)) {
+        return DISK_CASE_OLD;
+    }
+    if (f->abstains) {
+        return DISK_CASE_ABSTAINS;
+    }
+    return wiped_may_abstain(f->kind) && !f->has_log ? DISK_CASE_NO_LOG : DISK_CASE_SOUND;
+}
+
+struct disk_case_effects disk_case_effects(enum disk_case which)
+{
+    static const struct disk_case_effects table[] = {
+        [DISK_CASE_SOUND] = {.lost = false},
+        [DISK_CASE_RESTORED] = {.follows_witness = true},
+        [DISK_CASE_FOREIGN] = {.lost = true,
+                               .abstains = WIPED_WHY_FOREIGN,
+                               .sets_all_aside = true,
+                               .starts_wiped = true,
+                               .follows_witness = true},
+        [DISK_CASE_NEW] = {.abstains = WIPED_WHY_NEW},
+        [DISK_CASE_EMPTY] = {.lost = true,
+                             .abstains = WIPED_WHY_EMPTY,
+                             .starts_wiped = true,
+                             .follows_witness = true},
+        [DISK_CASE_OLD] = {.lost = true,
+                           .abstains = WIPED_WHY_OLD,
+                           .sets_log_aside = true,
+                           .starts_wiped = true,
+                           .starts_old = true,
+                           .follows_witness = true},
+        [DISK_CASE_ABSTAINS] = {.lost = true},
+        [DISK_CASE_NO_LOG] = {.lost = true, .abstains = WIPED_WHY_NO_LOG},
+    };
+    return table[which];
+}
