@@ -163,6 +163,15 @@ class Cluster:
         self.delete_folder(process)
         self.shell(f"cp -a copy-of-{process}/. {self.folder_of(process)}")
 
+    def seed_folder(self, process: str, neighbour: str) -> None:
+        """The neighbour may run, and its files then come and go."""
+        self.delete_folder(process)
+        self.shell(f"cp -a {self.folder_of(neighbour)}/. {self.folder_of(process)} 2>/dev/null || true")
+
+    def delete_log(self, process: str) -> None:
+        """Deletes the Raft log of a node, or the database of a controller side."""
+        self.shell(f"(cd {self.folder_of(process)} && rm -rf raft joined icm.db*)")
+
     def query(self, process: str, file: str, sql: str) -> set[Record]:
         """Empty if the database cannot be read now."""
         address = (self.folder / self.folder_of(process) / file).as_uri() + "?mode=ro"

@@ -9,11 +9,12 @@ from collections.abc import Callable
 from chance import Chance
 from cluster import Backend, Interruption
 from sites import FORWARD_TARGETS, FORWARDED, SITES
-from steps import (AwaitLeader, Backup, ChangeMember, Command, CopyFolder, Down, Linger, LoseDisk, Mend, OutlastLimit, Scenario,
-                   Sequence, Step, Up, Write)
+from steps import (AwaitLeader, Backup, ChangeMember, Command, CopyFolder, CopyFromEarlierCluster, Down, Linger, LoseDisk, LoseLog, Mend,
+                   OutlastLimit, Scenario, Sequence, Step, TakeStranger, Up, Write)
 
 BACKENDS = {Backend("local"): 5, Backend("netns"): 3, Backend("netns", disks=True): 2}
 ROLES = ["leader", "follower", "pg:active", "phones:callmanager"]
+PAST_LIVE_BOUND_S = 13
 
 SCENARIO = """\
 name: drawn
@@ -44,6 +45,10 @@ class Draw(Chance):
         self.chores = self.some_of([self.change_member, self.steer_raft, self.backup, self.restart_cluster, self.scenario])
         self.faults = self.some_of(self.possible_faults())
         self.interrupts = self.random.choice([0, 0, 0.3])
+
+        # These have a chance of their own, so that a seed keeps its other steps.
+        self.extra = Chance(f"extra {seed}")
+        self.pauses = self.extra.chance(0.25)  # once, for longer than any check waits
 
         # What the steps so far should have done.
         self.members = self.site.first_members()
@@ -196,8 +201,22 @@ class Draw(Chance):
         old = self.chance(0.5)
         if old:
             self.copy_earlier(process)
-        self.steps.append(LoseDisk(process, old))
+        loss = LoseDisk(process, old) if old else self.other_loss(process)
+        self.steps.append(loss)
         self.lost = process
+
+    def other_loss(self, process: str) -> Step:
+        tier = next((tier for tier in (self.site.nodes, self.site.pgs, self.site.controllers) if process in tier), ())
+        neighbours = [name for name in tier if name != process]
+        has_log = process in self.site.nodes + self.site.controllers
+
+        kind = self.extra.weighted({"folder": 1, "earlier": 1, "neighbour": 1 if neighbours else 0, "log": 1 if has_log else 0})
+        if kind == "earlier":
+            self.steps.insert(0, CopyFromEarlierCluster(process))
+            return TakeStranger(process)
+        if kind == "neighbour":
+            return TakeStranger(process, self.extra.one_of(neighbours))
+        return LoseLog(process) if kind == "log" else LoseDisk(process, old=False)
 
     def copy_earlier(self, process: str) -> None:
         """Puts a copy of the folder before an earlier start. If there was none, the sequence begins with a restart."""
@@ -250,6 +269,9 @@ class Draw(Chance):
 
             if waiting and self.chance(0.9):
                 self.let_work()
+            if waiting and self.pauses and (self.lost in names or self.extra.chance(0.3)):
+                self.pauses = False
+                self.steps.append(Linger(PAST_LIVE_BOUND_S))
             if self.chance(0.15):
                 self.write()
             if self.chance(0.1):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from cluster import Backend, Cluster, Interruption, Result
 from properties import INTERRUPTED, MEMBERSHIPS, OUTAGE_FAILS_S, Properties, has_leader, need, processes_in
-from sites import Site
+from sites import FORWARDED, Site
 
 NEEDS_PRIVILEGES = 77
 ELECTION_S = 2.0
@@ -177,13 +177,16 @@ class OutlastLimit(Step):
 
 # -- Folders. --
 
+def has_disk_fault(properties: Properties, process: str) -> bool:
+    return any(fault["kind"] == "disk" and fault["target"] == process for fault in properties.status.get("faults", []))
+
+
 def is_at_rest(properties: Properties, process: str) -> bool:
     """Whether the process is dead and its disk works. The draw expects that, but a command may have been refused."""
     status = properties.status
     if not status:
         return True
-    has_disk_fault = any(fault["kind"] == "disk" and fault["target"] == process for fault in status["faults"])
-    return processes_in(status)[process]["state"] == "down" and not has_disk_fault
+    return processes_in(status)[process]["state"] == "down" and not has_disk_fault(properties, process)
 
 
 @dataclass
@@ -211,6 +214,47 @@ class LoseDisk(Step):
             cluster.put_folder_back(self.process)
         else:
             cluster.delete_folder(self.process)
+
+
+@dataclass
+class CopyFromEarlierCluster(Step):
+    """Copies a folder of a cluster that has started more often, has a forward that the model does not know, and is then destroyed."""
+    process: str
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        earlier = Properties(cluster)
+        for step in [Up(), Write(FORWARDED[-1], "1001"), Down(judged=False), Up(), Down(judged=False)]:
+            step.play(cluster, earlier)
+
+        cluster.copy_folder(self.process)
+        type_checked(cluster, earlier, ["down", "--destroy", "--no-report"])
+
+
+@dataclass
+class TakeStranger(Step):
+    """Replaces the folder by that of the neighbour, or else by the copy from an earlier cluster."""
+    process: str
+    neighbour: str | None = None
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        if not is_at_rest(properties, self.process) or has_disk_fault(properties, self.neighbour or self.process):
+            return
+
+        properties.note_disk_loss(self.process)
+        if self.neighbour:
+            cluster.seed_folder(self.process, self.neighbour)
+        else:
+            cluster.put_folder_back(self.process)
+
+
+@dataclass
+class LoseLog(Step):
+    process: str
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        if is_at_rest(properties, self.process):
+            properties.note_disk_loss(self.process)
+            cluster.delete_log(self.process)
 
 
 # -- The end. --
