@@ -91,7 +91,9 @@ harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 
 
 # Together these have every site, backend and kind of step. On release 1.3.0, the seeds 7 and 500 lose a write.
 sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
-habits() { tests/system/sequences/run.py 3 4 5 --against all --whole; }
+
+# Together these have keys, reads, a restore, an edit and a recovery. Against 1.3.0, release 1.4.0 loses a forward in seed 31.
+habits() { tests/system/sequences/run.py 4 8 31 --against all --whole; }
 
 # Against 1.3.0, release 1.4.0 fails the files 4 and 31 by a forward at an agent's phone, and 155 by its client's backlog.
 drawn_files() { tests/compat/variants.py --drawn 1..20 31 155; }
