@@ -121,7 +121,8 @@ looks_like() {
     run --separate-stderr "$REHOME" tcd --call "$call" --run "$RUN" --at "$LIVE" --json
     echo "$output"
     [ "$status" = 0 ]
-    [ "$(jq -r '[.story[].text] | join("; ")' <<<"$output")" = "1501 dials 1502, at sub1; 1502 rings, at sub1; 1502 answers; 1501 puts the call on hold" ]
+    [ "$(jq -r '[.story[:5][].text] | join("; ")' <<<"$output")" = "1501 dials 1502, at sub1; 1502 rings, at sub1; 1502 presses answer; 1502 answers; 1501 presses hold" ]
+    [ "$(jq -r '[.story[5:][].text] | sort | join("; ")' <<<"$output")" = "1501 puts the call on hold; 1502 is held" ]
     [ "$(jq '.rows | length' <<<"$output")" = 0 ]
     run --separate-stderr "$REHOME" tcd --call "$call" --run "$RUN"
     [[ "$output" == *"fault: crash at sub1"*"1501 loses its CallManager (sub1)"* ]]

@@ -106,7 +106,8 @@ static bool of_device(const struct story *s, const struct event *e)
 
     const enum event_kind kind = e->kind;
     return kind == EVENT_REGISTERED || kind == EVENT_DEVICE_LOST || kind == EVENT_AGENT_STATE ||
-           kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT || kind == EVENT_FALLBACK;
+           kind == EVENT_DESKTOP_STATE || kind == EVENT_AGENT_AFTER || kind == EVENT_AGENT_LOGOUT ||
+           kind == EVENT_FALLBACK;
 }
 
 static bool is_sip(const struct event *e)

@@ -110,8 +110,10 @@ static bool connected(struct story *s, const char *name, enum leg before)
         return put(s, "%s takes the call back", name);
     case LEG_IDLE:
         return put(s, "%s is connected", name);
+    case LEG_HELD:
+        return put(s, "%s is no longer held", name);
     default:
-        return false; /* the other party answered or retrieved the call, and has the sentence */
+        return false; /* the other party answered the call, and has the sentence */
     }
 }
 
@@ -152,8 +154,10 @@ static bool call_state(struct story *s, const struct event *e)
         return connected(s, name.text, state_before(s, e));
     case LEG_HOLDING:
         return put(s, "%s puts the call on hold", name.text);
+    case LEG_HELD:
+        return put(s, "%s is held", name.text);
     default:
-        return false; /* for HELD, the party that holds has the sentence */
+        return false;
     }
 }
 
@@ -191,16 +195,34 @@ static enum key valid_key(enum key key)
     return (unsigned)key < KEY_COUNT ? key : KEY_NONE;
 }
 
-/* Only transfers and conferences get a sentence: the other keys show as a change of the leg. */
+/* What a person did. The sentences after it show whether that had its effect. */
+static bool key_pressed(struct story *s, const struct event *e)
+{
+    const enum key key = valid_key(event_key(e));
+    put(s, "%s presses %s", name_of(s, e->device).text, key_text(key));
+    if (e->kind == EVENT_KEY_PRESSED && proc_id_some(e->peer)) {
+        add(s, " on its desktop");
+    }
+
+    const bool changes_parties = key == KEY_TRANSFER || key == KEY_TRANSFER_COMPLETE ||
+                                 key == KEY_TRANSFER_BLIND || key == KEY_CONFERENCE ||
+                                 key == KEY_CONFERENCE_COMPLETE;
+    if (changes_parties) {
+        add(s, ": %s", key_meaning(key));
+    }
+    return changes_parties || e->kind != EVENT_KEY_TAKEN;
+}
+
+/* A SIP device, or a fleet of an older release, logs no key. Its node then tells of a transfer or a
+ * conference, and the other keys show as a change of the leg. */
 static bool key_taken(struct story *s, const struct event *e)
 {
-    const enum key key = valid_key(event_key_taken_key(e));
-    bool seen = key == KEY_TRANSFER || key == KEY_TRANSFER_COMPLETE || key == KEY_TRANSFER_BLIND ||
-                key == KEY_CONFERENCE || key == KEY_CONFERENCE_COMPLETE;
-    if (!seen) {
-        return false;
+    for (const struct event *o = s->events; o < e; o++) {
+        if (o->kind == EVENT_KEY_PRESSED && device_id_eq(o->device, e->device)) {
+            return false;
+        }
     }
-    return put(s, "%s presses %s: %s", name_of(s, e->device).text, key_text(key), key_meaning(key));
+    return key_pressed(s, e);
 }
 
 static bool key_refused(struct story *s, const struct event *e)
@@ -366,6 +388,15 @@ static bool agent_state(struct story *s, const struct event *e)
     return true;
 }
 
+static bool desktop_state(struct story *s, const struct event *e)
+{
+    const struct story_part *part = story_part_of(s, e->device);
+    const enum agent_state state = event_desktop_state_state(e);
+    return part != NULL && part->followed && (unsigned)state < AGENT_STATE_COUNT &&
+           put(s, "the desktop of agent %u shows %s", event_desktop_state_agent(e).v,
+               agent_state_text(state));
+}
+
 static bool agent_after(struct story *s, const struct event *e)
 {
     const struct story_part *part = story_part_of(s, e->device);
@@ -479,6 +510,11 @@ bool story_words(struct story *s, const struct event *e)
     case EVENT_SIP_RECEIVED:
     case EVENT_SIP_SENT:
         return sip_message(s, e);
+    case EVENT_KEY_PRESSED:
+    case EVENT_PERSON_ACTED:
+        return key_pressed(s, e);
+    case EVENT_DESKTOP_STATE:
+        return desktop_state(s, e);
     case EVENT_KEY_TAKEN:
         return key_taken(s, e);
     case EVENT_KEY_REFUSED:

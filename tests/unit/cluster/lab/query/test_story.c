@@ -402,6 +402,25 @@ TEST(test_story__an_answered_consultation_does_not_take_the_held_call_back)
     assert_non_null(strstr(STORY(events), "1001 puts the call on hold\n1002 goes on"));
 }
 
+TEST(test_story__a_hold_shows_its_key_the_held_party_and_the_desktop)
+{
+    set_up();
+    const struct event events[] = {
+        AT_PHONE(CALL_BEGIN, FLEET, .peer = SUB1, .value = CALL_RANG),
+        AT_PHONE(KEY_PRESSED, FLEET, .peer = PGA, .value = KEY_HOLD),
+        AT_PHONE(KEY_TAKEN, SUB1, .value = KEY_HOLD),
+        {.kind = EVENT_CALL_STATE, .device = {9}, .call = CALL, .value = LEG_HELD},
+        {.kind = EVENT_DESKTOP_STATE, .device = {1}, .value = 5001, .value2 = AGENT_STATE_HELD},
+        AT_PHONE(PERSON_ACTED, FLEET, .value = KEY_HANGUP),
+    };
+
+    assert_string_equal(STORY(events), "1001 rings, at sub1; it is the phone of agent 5001\n"
+                                       "1001 presses hold on its desktop\n"
+                                       "1009 is held\n"
+                                       "the desktop of agent 5001 shows held\n"
+                                       "1001 presses hangup\n");
+}
+
 /* The sentence of a record that `writer` cuts after one other event. */
 static const char *row_after(struct event before, struct proc_id writer, enum reason reason)
 {
