@@ -110,6 +110,7 @@ static void blame(struct nemesis *n)
 {
     if (n->st->why[0] == '\0') {
         memcpy(n->st->why, n->why, sizeof n->why);
+        scenario_step_wait_end(n->st);
     }
 }
 
@@ -207,6 +208,7 @@ static int try_one(struct nemesis *n, uint32_t i)
         scenario_break_note_active(st, &f);
         scenario_break_allow_split(st);
         f.until_us = end_of(n, e);
+        scenario_step_wait_begin(st);
         code = st->ops->make(st->ops->context, &f, &at_us);
     }
 
@@ -237,7 +239,11 @@ static void undo_due(struct nemesis *n)
         const struct scenario_fault f = st->faults[i];
         if (f.until_us == 0 || f.until_us > now_us(n)) {
             st->faults[left++] = f;
-        } else if (st->ops->undo(st->ops->context, &f) != OUTCOME_DONE) {
+            continue;
+        }
+
+        scenario_step_wait_begin(st);
+        if (st->ops->undo(st->ops->context, &f) != OUTCOME_DONE) {
             blame(n);
         }
     }

@@ -9,7 +9,6 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 
@@ -52,12 +51,13 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 
         json_t *missed = json_pack("{s:o, s:o}", "title", json_text_of(scenario_steps_text(step)),
                                    "observed", json_text_of(observed));
+        const struct scenario_step_wait *wait = &p->state.wait;
         if (code == OUTCOME_TIMEOUT) {
-            json_object_set_new(missed, "from_us", json_integer(now_us(p) - ms * 1000));
-            json_object_set_new(missed, "until_us", json_integer(now_us(p)));
+            json_object_set_new(missed, "from_us", json_integer(wait->from_us));
+            json_object_set_new(missed, "until_us", json_integer(wait->until_us));
         }
-        if (code == OUTCOME_TIMEOUT && p->real && p->starved_us >= STARVED_MIN_US) {
-            json_object_set_new(missed, "starved_us", json_integer(min(p->starved_us, ms * 1000)));
+        if (code == OUTCOME_TIMEOUT && wait->starved_us >= STARVED_MIN_US) {
+            json_object_set_new(missed, "starved_us", json_integer(wait->starved_us));
         }
         json_array_append_new(p->failed, missed);
     }
@@ -67,11 +67,10 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
-    const int64_t starved_us = p->real ? tick_starved_us() : 0;
     outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
     outcome_capture(NULL, 0);
-    p->starved_us = p->real ? tick_starved_us() - starved_us : 0;
+    scenario_step_wait_end(&p->state);
 
     if (p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);

@@ -12,8 +12,6 @@ struct scenario_phases {
     struct scenario *expanded;        /* as all_nodes_expand gives it */
     int64_t began_us;
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
-    bool real;            /* the steps wait in real time */
-    int64_t starved_us;   /* how long the command waited for a processor in the last step */
     bool quiet;           /* print nothing about steps that succeed */
     json_t *failed;       /* failed steps, as checks of the verdict */
     bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */

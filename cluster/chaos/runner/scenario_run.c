@@ -277,7 +277,6 @@ static int run_phases(struct run *r)
         r->options->here && scenario_write_is_used(r->options->scenario);
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
-    r->phases.real = true;
     r->phases.leftover = has_harmful_faults(&r->cluster);
     r->live = (struct scenario_live){
         .cluster = &r->cluster, .client = r->client, .companions = &r->companions};

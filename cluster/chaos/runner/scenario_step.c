@@ -9,6 +9,7 @@
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
 #include "cluster/terminal/memory_text.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
@@ -713,6 +714,27 @@ static int say(struct scenario_step_state *st, const struct scenario_step *step)
     return OUTCOME_DONE;
 }
 
+static int64_t starved_us(const struct scenario_step_state *st)
+{
+    return st->ops->world == NULL ? tick_starved_us() : 0;
+}
+
+void scenario_step_wait_begin(struct scenario_step_state *st)
+{
+    if (st->wait.until_us == 0) {
+        st->wait = (struct scenario_step_wait){.from_us = now_us(st), .starved_us = starved_us(st)};
+    }
+}
+
+void scenario_step_wait_end(struct scenario_step_state *st)
+{
+    if (st->wait.until_us == 0) {
+        st->wait.until_us = now_us(st);
+        st->wait.starved_us =
+            min(starved_us(st) - st->wait.starved_us, st->wait.until_us - st->wait.from_us);
+    }
+}
+
 int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step)
 {
     if (st->forward.unknown) {
@@ -728,6 +750,8 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->counted = false;
     st->resting = 0;
     st->overtime.us = 0;
+    st->wait.until_us = 0;
+    scenario_step_wait_begin(st);
 
     if (step->step == SCENARIO_BREAK || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP) {
         while (now_us(st) < until && in_traffic(st) && count_legs(st).in_setup == 0) {

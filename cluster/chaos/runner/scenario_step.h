@@ -59,6 +59,12 @@ enum scenario_step_mark {
     SCENARIO_STEP_WARN  /* it waited, and was refused or got no answer */
 };
 
+/* What a step last waited for. Only a standstill within that span can excuse its timeout. */
+struct scenario_step_wait {
+    int64_t from_us, until_us; /* until_us 0: it has not ended */
+    int64_t starved_us;        /* for how much of it the command waited for a processor */
+};
+
 /* The cluster that the steps act on, and the state that they share. */
 struct scenario_step_state {
     const struct scenario_step_ops *ops;
@@ -91,6 +97,7 @@ struct scenario_step_state {
     char written[NUMBER_LEN]; /* the number of the last one */
     bool traffic_off;         /* a step has stopped new calls */
     struct duration overtime; /* what calls added to the limit of the last step */
+    struct scenario_step_wait wait;
     struct scenario_forward forward;
     struct scenario_lesson lesson;
     bool here; /* the cluster is the user's, and may have had orders by hand */
@@ -112,5 +119,9 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
  * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
                                  const struct scenario_step *step);
+/* A step is one wait, unless it begins others, as for each order of a list of faults. Once a wait
+ * has ended, both functions leave it alone until the next step. */
+void scenario_step_wait_begin(struct scenario_step_state *st);
+void scenario_step_wait_end(struct scenario_step_state *st);
 
 #endif

@@ -5,6 +5,8 @@
 #include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
+#include <stdlib.h>
+
 #define SECOND INT64_C(1000000)
 
 /* A cluster that elects a leader at `elected_us`, and a command that is busy for `busy_us` after
@@ -148,4 +150,54 @@ TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
         assert_int_equal(f.healed, 3);
         assert_int_equal(f.now_us, 6 * SECOND + 3 * making_us);
     }
+}
+
+/* The first heal takes ten seconds, and fails. */
+static int undo_in_vain(void *context, const struct scenario_fault *fault)
+{
+    (void)fault;
+    struct fake *f = context;
+    if (f->healed++ > 0) {
+        return OUTCOME_DONE;
+    }
+
+    f->now_us += 10 * SECOND;
+    return outcome_error(OUTCOME_TIMEOUT, NULL, "it did not return");
+}
+
+TEST(test_scenario_step__of_a_long_list_of_faults_only_the_order_that_timed_out_is_the_wait)
+{
+    static struct scenario_entry faults[] = {
+        {.at = "20s", .lasts = "5s", .fault = FAULT_PARTITION, .sides = "pga / sub1"},
+        {.at = "200s", .lasts = "5s", .fault = FAULT_PARTITION, .sides = "pga / sub1"}};
+    static const struct scenario scenario = {
+        .faults = faults, .faults_count = 2, .lose_quorum = true};
+    static struct cluster cluster;
+    static struct cluster_status status;
+    struct sim_topology_size size;
+    sim_topology_default(40, "lab", &size);
+    assert_int_equal(sim_topology_make(&size, &cluster.topology), ERR_OK);
+
+    struct fake f = {.now_us = 0};
+    const struct scenario_step_ops ops = {.context = &f,
+                                          .now_us = now_us,
+                                          .pass_ms = pass_ms,
+                                          .interrupted = interrupted,
+                                          .survey = survey,
+                                          .make = make_slowly,
+                                          .undo = undo_in_vain};
+    struct scenario_step_state st = {.ops = &ops,
+                                     .cluster = &cluster,
+                                     .cluster_status = &status,
+                                     .scenario = &scenario,
+                                     .quiet = true};
+    const struct scenario_step step = {.step = SCENARIO_FAULTS, .within = "5s"};
+
+    assert_int_equal(scenario_step_run(&st, &step), OUTCOME_TIMEOUT);
+    scenario_step_wait_end(&st);
+    free(st.played);
+
+    assert_true(f.now_us > 200 * SECOND);
+    assert_int_equal(st.wait.from_us, 25 * SECOND);
+    assert_int_equal(st.wait.until_us, 35 * SECOND);
 }
