@@ -19,7 +19,7 @@
 #define LAST_MAX  10000
 
 static bool follow, csv;
-static const char *kind, *node, *device, *last;
+static const char *kind, *node, *device, *key, *last;
 
 struct held_event {
     struct event event;
@@ -60,12 +60,24 @@ static void print_event(struct filter *f, const struct event *e, const char *lin
     json_decref(object);
 }
 
+/* Whether the event is the answer to a write or read of the key, or shows a replica applying a
+ * write. The text of the latter is "key=value". */
+static bool is_about_key(const struct event *e)
+{
+    const bool answers = e->kind == EVENT_WRITE_ANSWERED || e->kind == EVENT_READ_ANSWERED ||
+                         e->kind == EVENT_LOCAL_READ_ANSWERED;
+    const size_t length = strcspn(e->text, "=");
+    return (answers || e->kind == EVENT_CONFIG_WRITTEN) && length == strlen(key) &&
+           strncmp(e->text, key, length) == 0;
+}
+
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct filter *f = context;
     if ((f->kind != EVENT_NONE && e->kind != f->kind) ||
         (proc_id_some(f->node) && !proc_id_eq(e->proc, f->node)) ||
-        (device_id_some(f->device) && !device_id_eq(e->device, f->device))) {
+        (device_id_some(f->device) && !device_id_eq(e->device, f->device)) ||
+        (key != NULL && !is_about_key(e))) {
         return;
     }
     if (f->held == NULL) {
@@ -156,6 +168,7 @@ const struct options_spec command_events_spec = {
              {"kind", 0, "KIND", "only these, for example raft_serving", NULL, &kind},
              {"node", 0, "NAME", "only those of this process", NULL, &node},
              {"device", 0, "DEVICE", "only those about this phone or gateway", NULL, &device},
+             {"key", 0, "KEY", "only the writes and reads of this forward or setting", NULL, &key},
              {"last", 0, "N", "only the last so many", NULL, &last},
              {"csv", 0, NULL, "a column for each field, as CSV that is safe in a spreadsheet", &csv,
               NULL},

@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_phones.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
@@ -169,12 +170,8 @@ struct sim_ua_counts sim_phones_counted(const struct sim_phones *all)
 /* Whether every fault is healed at the end of the run. */
 static bool is_whole(const struct history *h)
 {
-    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        if (h->outages[i].injected) {
-            return false;
-        }
-    }
-    return true;
+    return !disturbance_in(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_ANY | DISTURBANCE_IF_FAULT,
+                           h->end_us - 1, h->end_us);
 }
 
 /* Whether `node` had begun a call of the phone since it registered it, and not ended that. */

@@ -1,4 +1,5 @@
 """source ROOT: the rules for C that no other tool checks: comment style, sizes, include guards, first lines."""
+import fnmatch
 import os
 import re
 import sys
@@ -10,6 +11,9 @@ SOURCE_LINES_MAX = 800
 SOURCE_LINES_GOOD = 500
 HEADER_LINES_GOOD = 150
 TOLERANCES = "cluster/judge/check/history/tolerance.h"
+HISTORY = "cluster/judge/check/history/"
+OUTAGE_READERS = [(f"cluster/{words[0]}", words[1]) for words in lint.rows("outages.txt")]
+READS_OUTAGES = re.compile(r"\b(HISTORY_OUTAGES|history_outage\(|outages_n\b|outages_all_n\b)|\b(h|history)(->|\.)outages\b")
 TOKEN = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|//[^\n]*', re.S)
 
 
@@ -28,6 +32,23 @@ def look_at_check(findings, path, lines):
             findings.add(path, number, f"a time of a check belongs in {TOLERANCES}")
 
 
+def look_at_outages(findings: lint.Findings, path: str, lines: list[str]) -> None:
+    """Only history/ and the functions of outages.txt read the list of outages, and each of those still does."""
+    patterns = {pattern for file, pattern in OUTAGE_READERS if file == path}
+    unused = set(patterns)
+    function = ""
+    for number, line in enumerate(lines, 1):
+        if start := re.match(r"[a-z].*?(\w+)\(", line):
+            function = start[1]
+        if READS_OUTAGES.search(line):
+            allowed = {pattern for pattern in patterns if fnmatch.fnmatch(function, pattern)}
+            unused -= allowed
+            if not allowed:
+                findings.add(path, number, f"{function} reads the list of outages; ask {HISTORY}disturbance.h")
+    for pattern in sorted(unused):
+        findings.add(path, 1, f"{pattern} no longer reads the outages; delete its row in tests/lint/outages.txt")
+
+
 def look(findings, path, text):
     lines = text.splitlines()
     for number in slash_comments(text):
@@ -41,6 +62,8 @@ def look(findings, path, text):
             findings.add(path, number, "a PRAGMA with an argument is no table: SQLite versions read it differently")
     if path.startswith("cluster/judge/check/"):
         look_at_check(findings, path, lines)
+    if path.startswith("cluster/") and not path.startswith(HISTORY):
+        look_at_outages(findings, path, lines)
     header = path.endswith(".h")
     if not header and len(lines) > SOURCE_LINES_MAX:
         findings.add(path, 1, f"{len(lines)} lines, more than {SOURCE_LINES_MAX}: two modules")

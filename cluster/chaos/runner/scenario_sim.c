@@ -439,9 +439,7 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
 
     json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
     if (s->options->figures != NULL) {
-        judged_figures(&h, steps, ret->results, ret->results_n, s->options->figures);
-    } else {
-        judged_unhealed_outage(&h, ret->results, ret->results_n);
+        judged_figures(&h, steps, s->options->figures);
     }
 
     count(s->world, &h, ret);

@@ -2,6 +2,7 @@ rehome_library(check PURE
     SOURCES
         check.c
         piece_results.c
+        history/actual_service.c
         history/awake.c
         history/calm.c
         history/cases.c
@@ -10,6 +11,7 @@ rehome_library(check PURE
         history/consultation.c
         history/device_history.c
         history/dial.c
+        history/disturbance.c
         history/eras.c
         history/forwards.c
         history/history.c
@@ -57,12 +59,14 @@ rehome_library(check PURE
         invariant/client_facts.c
         invariant/linear.c
         invariant/operations.c
+        invariant/redundancy.c
         invariant/service.c
         invariant/service_arrival.c
         invariant/service_audio.c
         invariant/service_causes.c
         invariant/service_desktops.c
         invariant/service_effects.c
+        invariant/unhealed_outage.c
         invariant/writes.c
         ledger/custody.c
         ledger/duplicates.c
@@ -114,6 +118,7 @@ rehome_test(ledger_pause USES check good_run)
 rehome_test(check USES good_judged)
 rehome_test(check_agent USES good_judged)
 rehome_test(check_client USES good_judged)
+rehome_test(check_content USES good_judged)
 rehome_test(check_home USES good_judged)
 rehome_test(check_island USES check good_run)
 rehome_test(check_live USES check good_run)
@@ -124,6 +129,8 @@ rehome_test(check_registry USES good_judged)
 rehome_test(check_sip USES good_judged)
 rehome_test(check_writes USES check good_run)
 rehome_test(service_desktops USES good_judged)
+rehome_test(disturbance USES check good_run)
+rehome_test(redundancy USES check good_run)
 rehome_test(long_run USES good_judged)
 rehome_test(promise USES good_judged)
 rehome_test(scenario1 USES good_judged)

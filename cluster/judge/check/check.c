@@ -144,11 +144,20 @@ static size_t check_recording(const struct history *h, struct check_result *resu
     return 1;
 }
 
+/* These checks promise nothing outside the calm periods, however short those are. For example, a
+ * scenario that ends soon after the heal of a hang is calm only before its fault. */
+static bool judges_only_calm(const struct check_result *result)
+{
+    const char *id = result->same_as[0] != '\0' ? result->same_as : result->id;
+    return strcmp(id, "CALL-4") == 0 || strcmp(id, "AGT-3") == 0;
+}
+
 /* A pass that rests on a few of many cases is no evidence. */
 static void doubt_thin_pass(struct check_result *result)
 {
     const struct cases *cases = &result->cases;
-    if (result->verdict == VERDICT_PASS && cases_mostly_excused(cases)) {
+    if (result->verdict == VERDICT_PASS && cases_mostly_excused(cases) &&
+        !judges_only_calm(result)) {
         check_report(result, VERDICT_INCONCLUSIVE,
                      "only %llu of %llu cases could be judged; the main reason: %s",
                      (unsigned long long)cases->judged,

@@ -43,7 +43,6 @@ rehome_library(recording
         time_jumps.c
         trimmed.c
         trimmed_findings.c
-        unhealed_outage.c
         replay/replay.c
         replay/replay_legs.c
         replay/replay_registry.c

@@ -140,7 +140,12 @@ static void show_example(struct telling *t, const struct check_example *e)
         return;
     }
 
-    if (topology_device(t->h->topology, e->device, &device)) {
+    if (e->key[0] != '\0') {
+        json_text_add(t->command, "rehome events" SCREENFUL);
+        add_word(t, " --key ", e->key);
+    } else if (e->kind != EVENT_NONE) {
+        json_text_add(t->command, "rehome events" SCREENFUL " --kind %s", event_word(e->kind));
+    } else if (topology_device(t->h->topology, e->device, &device)) {
         json_text_add(t->command, "rehome events" SCREENFUL);
         add_word(t, " --device ", device.name);
     } else if (proc != NULL) {

@@ -79,7 +79,7 @@ static enum err take_pieces(struct judged *j, struct pieces *p)
     struct leg_reader reader = {s, &j->figures};
     TRY(run_tables_legs(s->db, s->blank.topology, &s->lives, NULL, take_leg, &reader));
     run_figures_finish(&j->figures);
-    j->outage = unhealed_outage_find(&p->piece.history, &j->figures);
+    j->outage = unhealed_outage_find(&p->piece.history);
     j->ledger = p->sum;
     j->pieces_n = p->n;
     return ERR_OK;
@@ -105,7 +105,6 @@ static enum err judge(struct judged *j, struct runfile *runfile, const struct to
         memcpy(j->results, p->results, sizeof j->results);
         j->results_n =
             check_conclude(&p->piece.history, promises, n, j->results, p->results_n, &j->verdict);
-        unhealed_outage_judge(&j->outage, topology, j->results, j->results_n);
         pieces_hand_over(p, &j->run);
     } else {
         judged_free(j);
@@ -557,49 +556,14 @@ static json_t *span_json(const struct load *run)
     return o;
 }
 
-static bool has_unhealed_fault(const struct history *h)
-{
-    for (HISTORY_OUTAGES(i, h, HISTORY_FOREVER, HISTORY_FOREVER)) {
-        if (h->outages[i].injected) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Compute the figures in `f`, and amend the results by them. */
-static void judge_outage(const struct history *h, struct run_figures *f,
-                         struct check_result *results, size_t n)
-{
-    run_figures_init(f, h);
-    run_figures_take(f, h);
-    run_figures_finish(f);
-
-    if (has_unhealed_fault(h)) {
-        const struct unhealed_outage outage = unhealed_outage_find(h, f);
-        unhealed_outage_judge(&outage, h->topology, results, n);
-    }
-}
-
-void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n)
-{
-    if (!has_unhealed_fault(h)) {
-        return; /* most seeds heal their faults, and so need no figures */
-    }
-
-    struct run_figures *f = memory_new(1, sizeof *f);
-    judge_outage(h, f, results, n);
-    run_figures_free(f);
-    free(f);
-}
-
-void judged_figures(const struct history *h, const json_t *steps, struct check_result *results,
-                    size_t n, json_t *object)
+void judged_figures(const struct history *h, const json_t *steps, json_t *object)
 {
     struct judged *j = memory_new(1, sizeof *j);
     j->run.history.topology = h->topology;
 
-    judge_outage(h, &j->figures, results, n);
+    run_figures_init(&j->figures, h);
+    run_figures_take(&j->figures, h);
+    run_figures_finish(&j->figures);
     take_timings(j, steps);
 
     json_object_set_new(object, "timings", timings_json(&j->timings));

@@ -3,12 +3,12 @@
 #define CLUSTER_JUDGE_RECORDING_JUDGED_H
 
 #include "cluster/judge/check/check.h"
+#include "cluster/judge/check/invariant/unhealed_outage.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/recording/ledger_list.h"
 #include "cluster/judge/recording/piece_plan.h"
 #include "cluster/judge/recording/run_figures.h"
 #include "cluster/judge/recording/run_programs.h"
-#include "cluster/judge/recording/unhealed_outage.h"
 
 #include <jansson.h>
 
@@ -52,13 +52,9 @@ json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
 const struct check_result *judged_records_flaw(const struct judged *judged);
 /* {"calls_refused": 3, ...}, a new reference. */
 json_t *judged_tradeoff(const struct tradeoff *tradeoff);
-/* For a run that is whole in memory and has no file, amend the results of its checks as
- * unhealed_outage_judge does. */
-void judged_unhealed_outage(const struct history *h, struct check_result *results, size_t n);
-/* The same, and add a verdict's `timings`, `replication`, `exercised`, `unplayed` and `put_off` to
- * the object. */
-void judged_figures(const struct history *h, const json_t *steps, struct check_result *results,
-                    size_t n, json_t *object);
+/* For a run that is whole in memory and has no file, add a verdict's `timings`, `replication`,
+ * `exercised`, `unplayed` and `put_off` to the object. */
+void judged_figures(const struct history *h, const json_t *steps, json_t *object);
 /* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
  * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);

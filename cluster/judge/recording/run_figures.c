@@ -1,6 +1,7 @@
 #include "cluster/judge/recording/run_figures.h"
 
 #include "cluster/judge/check/history/eras.h"
+#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/invariant/judges.h"
@@ -12,52 +13,6 @@
 #include <string.h>
 
 #define GRAIN_US 1000
-
-/* Whether the process was asked to stop, not by a fault, and never started again. */
-static bool is_shutdown(const struct history *h, const struct event *stop)
-{
-    const bool stopped_itself = stop->text[0] != '\0';
-    if (stopped_itself || !history_up(h, stop->proc, SERVICE_NONE, stop->at.us - 1)) {
-        return false;
-    }
-
-    /* A simulated node that is replaced starts again in the same microsecond, without an outage. */
-    if (history_next(h, EVENT_PROCESS_START, stop->proc, history_from(h, stop->at.us)) != NULL) {
-        return false;
-    }
-
-    for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
-        const struct history_outage *o = &h->outages[k];
-        const bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&
-                              !o->degraded && o->from <= stop->at.us && o->until > stop->at.us;
-        if (this_one && (o->injected || o->until != HISTORY_FOREVER)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static bool has_fault_at(const struct history *h, int64_t at_us)
-{
-    for (size_t i = history_from(h, at_us); i < h->events_n && h->events[i].at.us == at_us; i++) {
-        if (h->events[i].kind == EVENT_FAULT) {
-            return true;
-        }
-    }
-    return false;
-}
-
-int64_t run_figures_end(const struct history *h)
-{
-    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if (e->kind == EVENT_PROCESS_STOP && is_shutdown(h, e)) {
-            /* A simulation can end in the microsecond of a fault, which still counts. */
-            const int64_t end_us = has_fault_at(h, e->at.us) ? e->at.us : e->at.us - 1;
-            return end_us > h->begin_us ? end_us : h->end_us;
-        }
-    }
-    return h->end_us;
-}
 
 static struct run_sample sample_of(const struct effects *all, int64_t at_us)
 {
@@ -155,7 +110,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
 {
     const int64_t from_us = max(outline->rehearsed_us, outline->part.cut_us);
     memset(f, 0, sizeof *f);
-    f->end_us = run_figures_end(outline);
+    f->end_us = outages_run_end_us(outline);
     f->rehearsed_us = outline->rehearsed_us;
     f->next_us = INT64_MIN;
     f->resume_us = outline->part.cut_us > outline->rehearsed_us ? from_us : INT64_MAX;
@@ -223,7 +178,7 @@ void run_figures_take(struct run_figures *f, const struct history *piece)
     for (size_t i = history_from(piece, f->next_us); i < piece->events_n; i++) {
         const struct event *e = &piece->events[i];
         const bool ends_run = e->kind == EVENT_PROCESS_STOP && e->at.us == f->end_us &&
-                              is_shutdown(history_ending(piece), e);
+                              outages_is_shutdown(history_ending(piece), e);
 
         run_details_take(&f->details, e);
         f->tampered += e->kind == EVENT_RAFT_TAMPERED;

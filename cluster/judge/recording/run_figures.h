@@ -23,7 +23,7 @@ struct run_sample {
 };
 
 struct run_figures {
-    int64_t end_us; /* as run_figures_end */
+    int64_t end_us; /* as outages_run_end_us */
     struct effects effects;
     struct stalls_sum stalls; /* since the first fault */
     struct clients clients;
@@ -55,10 +55,6 @@ struct run_figures {
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
     int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */
 };
-
-/* The last moment at which the run was still whole: before its processes were shut down for good;
- * the end of the recording if none was. */
-int64_t run_figures_end(const struct history *h);
 
 /* `outline` is that of the whole run (run_outline.h), and its topology is borrowed. */
 void run_figures_init(struct run_figures *f, const struct history *outline);

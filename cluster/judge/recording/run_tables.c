@@ -217,21 +217,30 @@ static bool is_true(const char *word)
     return word[0] == 'Y' || word[0] == 'y' || word[0] == '1' || word[0] == 't';
 }
 
-static int64_t row_time(sqlite3_stmt *s, const struct columns *c)
+static int64_t date_time_us(sqlite3_stmt *s, const struct columns *c)
 {
-    int exact = c->WallUs; /* more precise than DateTime */
-    if (exact >= 0 && sqlite3_column_int64(s, exact) > 0) {
-        return sqlite3_column_int64(s, exact);
-    }
-
-    int i = c->DateTime;
     int64_t wall_us = 0;
-    if (i >= 0 && sqlite3_column_type(s, i) == SQLITE_INTEGER) {
-        return sqlite3_column_int64(s, i);
+    if (c->DateTime >= 0 && sqlite3_column_type(s, c->DateTime) == SQLITE_INTEGER) {
+        return sqlite3_column_int64(s, c->DateTime);
     }
 
     err_ignore(line_wall(text(s, c->DateTime), &wall_us), "time 0 matches no leg");
     return wall_us;
+}
+
+/* WallUs is more precise than DateTime, but users read the latter. */
+static void read_time(sqlite3_stmt *s, const struct columns *c, struct history_row *row)
+{
+    const int64_t dated_us = date_time_us(s, c);
+    const int64_t wall_us = number(s, c->WallUs) > 0 ? number(s, c->WallUs) : dated_us;
+    if (c->DateTime >= 0 && __builtin_sub_overflow(dated_us, wall_us, &row->misdated_us)) {
+        row->misdated_us = INT64_MAX;
+    }
+
+    row->skew_us = number(s, c->SkewUs);
+    if (__builtin_sub_overflow(wall_us, row->skew_us, &row->at_us)) {
+        row->at_us = 0; /* matches no leg */
+    }
 }
 
 /* Recompute the checksum of the stored row, over all columns before RowChecksum. */
@@ -264,10 +273,7 @@ static void read_row(sqlite3_stmt *s, const struct columns *c, struct history_ro
     row->segment = (uint32_t)number(s, c->Segment);
     row->key = tcd_key(number(s, c->ICRCallKey), leg, row->segment);
 
-    row->skew_us = number(s, c->SkewUs);
-    if (__builtin_sub_overflow(row_time(s, c), row->skew_us, &row->at_us)) {
-        row->at_us = 0; /* matches no leg */
-    }
+    read_time(s, c, row);
 
     row->pair = (uint32_t)number(s, c->PeripheralID);
     row->day = (uint32_t)number(s, c->RouterCallKeyDay);

@@ -1,5 +1,6 @@
 #include "cluster/lab/query/recorded_run.h"
 
+#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/recording/run_figures.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/run_time.h"
@@ -141,7 +142,7 @@ static int read_run(struct recorded_run *p)
     replay_new(h, &p->load.wall, &p->replay);
     p->begin_us = h->begin_us;
     p->last_us = h->end_us;
-    p->end_us = run_figures_end(h);
+    p->end_us = outages_run_end_us(h);
     p->fault = history_fault(h);
     return OUTCOME_DONE;
 }

@@ -14,7 +14,7 @@ struct recorded_run {
     struct runfile *file;
     struct load load;
     struct replay *replay;
-    int64_t begin_us, end_us, last_us;  /* end: see run_figures_end; last: end of the recording */
+    int64_t begin_us, end_us, last_us; /* end: see outages_run_end_us; last: end of the recording */
     const struct history_outage *fault; /* the first one; NULL: none */
 };
 

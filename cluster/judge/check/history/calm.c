@@ -1,6 +1,8 @@
 #include "cluster/judge/check/history/calm.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
+#include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -204,6 +206,8 @@ void calm_find(const struct history *h, struct calm *ret_calm)
     const struct unrests all = find_unrests(h);
     const int64_t margin_us = 2 * history_clock_margin_us(h);
     *ret_calm = (struct calm){.h = h, .periods = memory_new(all.n, sizeof(struct calm_period))};
+    ret_calm->logged = h->gaps == 0 && h->lines_gone == 0 &&
+                       expected_service_has_revision(h, LOGGED_SINCE, h->end_us);
 
     int64_t since = h->begin_us + TOLERANCE_CALM_US;
     for (size_t i = 0; i < all.n && h->gaps == 0 && h->lines_gone == 0; i++) {
@@ -247,6 +251,40 @@ const struct calm_period *calm_during(const struct calm *calm, int64_t from, int
 {
     const struct calm_period *p = calm_after(calm, from);
     return p < calm->periods + calm->n && p->from <= from && until <= p->until ? p : NULL;
+}
+
+enum excuse calm_excuse(const struct calm *calm, int64_t from, int64_t until)
+{
+    const struct history *h = calm->h;
+    if (calm_during(calm, from, until) != NULL) {
+        return EXCUSE_NONE;
+    }
+    if (!calm->logged) {
+        return EXCUSE_UNLOGGED;
+    }
+
+    const uint32_t shut_down = DISTURBANCE_ANY | DISTURBANCE_IF_NO_FAULT | DISTURBANCE_IF_LASTING;
+    if (until >= h->end_us ||
+        disturbance_in(h, design_kind(h->topology, PROC_FLEET), shut_down, from, until)) {
+        return EXCUSE_RUN_ENDED;
+    }
+
+    const enum excuse fault =
+        disturbance_in(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_DEGRADED, from, until);
+    return fault != EXCUSE_NONE ? fault : EXCUSE_RECOVERING;
+}
+
+enum excuse calm_excuse_device(const struct calm *calm, struct device_id device, int64_t from,
+                               int64_t until)
+{
+    const struct calm_period *p = calm_during(calm, from, until);
+    if (p == NULL) {
+        return calm_excuse(calm, from, until);
+    }
+    if (calm_serves(calm, p, device, from, until)) {
+        return EXCUSE_NONE;
+    }
+    return sip_history_is(calm->h, device) ? EXCUSE_OUTSIDER : EXCUSE_MOVED;
 }
 
 bool calm_serves(const struct calm *calm, const struct calm_period *period, struct device_id device,

@@ -9,6 +9,8 @@
 
 #include "cluster/judge/check/history/history.h"
 
+#include "cluster/judge/check/history/excuse.h"
+
 /* Each uint64_t is a proc_set. */
 struct calm_period {
     int64_t from, until;
@@ -21,6 +23,7 @@ struct calm {
     const struct history *h;
     struct calm_period *periods; /* disjoint, in order of time */
     size_t n;
+    bool logged; /* the run has the events that show a calm period */
 };
 
 /* A run of an older release has no calm period, because it logs too little of what people did. Nor
@@ -32,6 +35,11 @@ void calm_free(struct calm *calm);
 const struct calm_period *calm_after(const struct calm *calm, int64_t at);
 /* The period that holds from..until; or NULL. */
 const struct calm_period *calm_during(const struct calm *calm, int64_t from, int64_t until);
+/* Why there is none; EXCUSE_NONE if there is. */
+enum excuse calm_excuse(const struct calm *calm, int64_t from, int64_t until);
+/* The same, or else why calm_serves is false. */
+enum excuse calm_excuse_device(const struct calm *calm, struct device_id device, int64_t from,
+                               int64_t until);
 
 /* Whether a phone, gateway or route point stayed with one of the period's nodes in from..until. It
  * is false for a SIP device, which may be switched off. */

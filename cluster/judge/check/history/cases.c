@@ -34,6 +34,20 @@ void cases_excuse(struct cases *cases, uint64_t n, const char *why)
     }
 }
 
+const char *cases_reason(enum excuse why)
+{
+#define TEXT(name, text) [EXCUSE_##name] = text,
+    static const char *const texts[] = {[EXCUSE_NONE] = "", EXCUSE_MAP(TEXT)};
+#undef TEXT
+    return texts[why];
+}
+
+bool cases_skip(struct cases *cases, enum excuse why)
+{
+    cases_excuse(cases, why != EXCUSE_NONE, cases_reason(why));
+    return why != EXCUSE_NONE;
+}
+
 void cases_add(struct cases *sum, const struct cases *part)
 {
     sum->judged += part->judged;

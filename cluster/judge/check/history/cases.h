@@ -3,10 +3,12 @@
 #ifndef CLUSTER_JUDGE_CHECK_HISTORY_CASES_H
 #define CLUSTER_JUDGE_CHECK_HISTORY_CASES_H
 
+#include "cluster/judge/check/history/excuse.h"
+
 #include <stdbool.h>
 #include <stdint.h>
 
-#define CASES_REASONS_MAX 8
+#define CASES_REASONS_MAX 12
 #define CASES_WHY_LEN     96
 #define CASES_TEXT_LEN    (64 + CASES_REASONS_MAX * (CASES_WHY_LEN + 32))
 
@@ -24,6 +26,9 @@ struct cases {
 /* Count `n` cases that were not judged; 0 does nothing. `why` is a clause that is true of each of
  * them. Reasons beyond the limit are counted together, as "other reasons". */
 void cases_excuse(struct cases *cases, uint64_t n, const char *why);
+/* Count one case under a common reason, and return true; EXCUSE_NONE only returns false. */
+bool cases_skip(struct cases *cases, enum excuse why);
+const char *cases_reason(enum excuse why);
 /* Add the cases of another part of the same run. */
 void cases_add(struct cases *sum, const struct cases *part);
 

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/history/connectivity.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -33,13 +34,7 @@ bool connectivity_hinders(const struct history *h, const struct history_outage *
 bool connectivity_hindered(const struct history *h, struct proc_id proc, struct proc_id peer,
                            int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (from < o->until && history_is_about(o, proc) && connectivity_hinders(h, o, peer)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_towards(h, proc, peer, DISTURBANCE_ANY, from, until) != NULL;
 }
 
 bool connectivity_node_sound(const struct history *h, struct proc_id node, int64_t from,

@@ -134,16 +134,6 @@ bool expected_service_is_promised(const struct history *h, int64_t at)
 
 /* -- The healthy part. -- */
 
-int64_t expected_service_next_change(const struct history *h, int64_t at)
-{
-    int64_t next = HISTORY_FOREVER;
-    for (HISTORY_OUTAGES(i, h, at + 1, next)) {
-        const struct history_outage *o = &h->outages[i];
-        next = min(next, o->from > at ? o->from : o->until);
-    }
-    return next;
-}
-
 static void take_outage(struct expected_service *p, const struct history_outage *o,
                         struct proc_id proc)
 {

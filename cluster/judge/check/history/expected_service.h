@@ -62,8 +62,6 @@ enum expected_service_obstacle expected_service_of_pair(const struct expected_se
 enum expected_service_obstacle expected_service_of_agent(const struct expected_service *p,
                                                          const struct topology_agent *agent);
 
-/* The first moment after `at` at which an outage begins or ends; or HISTORY_FOREVER. */
-int64_t expected_service_next_change(const struct history *h, int64_t at);
 /* Whether all nodes have at least this EVENT_SERVICE_REVISION. */
 bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at);
 /* Whether all nodes are of a release that promises service during a fault. */

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/device_history.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/pg_windows.h"
@@ -329,27 +330,7 @@ bool history_is_about(const struct history_outage *outage, struct proc_id proc)
 
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->from <= until && from < o->until && history_is_about(o, proc)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
-                           int64_t until)
-{
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        bool still_sends =
-            o->service == SERVICE_CTIMANAGER || (o->degraded && !history_hits_network(o));
-        if (o->from <= until && from < o->until && !still_sends && history_is_about(o, node)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, proc_set_of(proc), DISTURBANCE_ANY, from, until);
 }
 
 bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until)

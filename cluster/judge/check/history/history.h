@@ -57,7 +57,8 @@ struct history_row {
     int64_t key;     /* ICRCallKey * 2^16 + leg * 2^8 + segment, as in TCD_WRITTEN */
     int64_t at_us;   /* DateTime on the clock of the events */
     int64_t skew_us; /* by which the writer's wall clock was ahead; only a simulation knows it */
-    uint32_t pair;   /* PeripheralID */
+    int64_t misdated_us; /* the column DateTime minus the column WallUs */
+    uint32_t pair;       /* PeripheralID */
     uint32_t day, router_key;
     struct call_id call;         /* CallReferenceID */
     struct agent_id agent;       /* AgentPeripheralNumber; none: a route point's row */
@@ -89,6 +90,8 @@ struct history_outage {
     struct proc_id proc;
     enum service service; /* NONE: the process */
     int64_t from, until;
+    /* When its cause was gone. That is `until`, except for a service that is slow to return. */
+    int64_t undone;
     /* When the process logged its stop or crash; else `from`. An order takes time to arrive. */
     int64_t struck;
     /* Up to when the process's events are surely complete. One that dies loses the last of them. */
@@ -288,10 +291,6 @@ bool history_up(const struct history *h, struct proc_id proc, enum service servi
 /* Whether anything was wrong with `proc`, a service of it, its network, disk or clock, within
  * from..until. */
 bool history_disturbed(const struct history *h, struct proc_id proc, int64_t from, int64_t until);
-/* Whether the CallManager of `node` may have been silent within from..until: dead, stopped, or cut
- * off. */
-bool history_may_be_silent(const struct history *h, struct proc_id node, int64_t from,
-                           int64_t until);
 /* Whether the process was free of faults in from..until, and had had time to recover from earlier
  * faults. */
 bool history_healthy(const struct history *h, struct proc_id proc, int64_t from, int64_t until);

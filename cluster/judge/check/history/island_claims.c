@@ -1,5 +1,6 @@
 #include "cluster/judge/check/history/island_claims.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -7,14 +8,9 @@
 /* When the CallManager that ran on `node` at `at` ended; FOREVER if it never did. */
 static int64_t service_end(const struct history *h, struct proc_id node, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at, HISTORY_FOREVER)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, node) && !history_silences(o) && o->service != SERVICE_CTIMANAGER &&
-            o->until > at) {
-            return max(o->from, at);
-        }
-    }
-    return HISTORY_FOREVER;
+    const struct history_outage *end =
+        disturbance_first(h, proc_set_of(node), DISTURBANCE_CALLMANAGER_DEAD, at, HISTORY_FOREVER);
+    return end != NULL ? max(end->from, at) : HISTORY_FOREVER;
 }
 
 /* ---- Claims ---- */

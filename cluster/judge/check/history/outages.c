@@ -114,6 +114,7 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
          * the process's own report of the known fault. */
         if (e->kind == EVENT_FAULT) {
             known->fault = event_fault(e);
+            known->undone = HISTORY_FOREVER;
             memcpy(known->what, e->text, sizeof known->what);
         } else if (known->struck == known->from) {
             known->struck = e->at.us;
@@ -132,6 +133,9 @@ static void begin_outage(struct finder *f, const struct event *e, struct proc_id
                                  .injected = injected,
                                  .fault = event_fault(e)};
     memcpy(o->what, e->text, sizeof o->what);
+
+    /* No fault is behind a service that only its node reports as ended. */
+    o->undone = service != SERVICE_NONE && e->kind != EVENT_FAULT ? o->from : HISTORY_FOREVER;
     if (e->kind == EVENT_FAULT) {
         describe_fault(f->h, e, o);
     }
@@ -149,6 +153,7 @@ static void end_outage(struct finder *f, uint32_t nth, int64_t at)
 {
     struct history_outage *o = &f->h->outages[f->open[nth]];
     o->until = at;
+    o->undone = min(o->undone, at);
     if (!o->degraded && o->proc.v <= PROCS_MAX) {
         f->back[o->proc.v] = at;
     }
@@ -226,6 +231,20 @@ static void end_outages(struct finder *f, const struct event *e, struct proc_id 
     }
 }
 
+static void take_heal(struct finder *f, const struct event *e)
+{
+    const enum service service = fault_service(e->text);
+    struct history_outage *ended =
+        service != SERVICE_NONE ? open_outage(f, e->peer, service) : NULL;
+    if (ended != NULL) {
+        ended->undone = min(ended->undone, e->at.us);
+    }
+
+    if (!end_same(f, e)) {
+        end_outages(f, e, e->peer, service, true);
+    }
+}
+
 /* A process that starts a new incarnation with no outage on record has crashed. Date the crash to
  * the first LINK_DOWN of a peer (`noticed`), or else to the process's last event. */
 static void note_crash(struct finder *f, const struct event *start, const struct event *last,
@@ -284,9 +303,7 @@ static void read_events(struct finder *f)
         if (e->kind == EVENT_FAULT) {
             begin_outage(f, e, e->peer, fault_service(e->text), true);
         } else if (e->kind == EVENT_HEAL) {
-            if (!end_same(f, e)) {
-                end_outages(f, e, e->peer, fault_service(e->text), true);
-            }
+            take_heal(f, e);
         } else if (e->kind == EVENT_SERVICE_CRASH || e->kind == EVENT_SERVICE_STOP) {
             /* The removal of a serving node counts as injected. A node that was removed in an
              * earlier incarnation also starts and then stops its services, but never gets a
@@ -401,4 +418,49 @@ uint64_t outages_wiped(const struct history *h)
         }
     }
     return wiped;
+}
+
+bool outages_is_shutdown(const struct history *h, const struct event *stop)
+{
+    const bool stopped_itself = stop->text[0] != '\0';
+    if (stopped_itself || !history_up(h, stop->proc, SERVICE_NONE, stop->at.us - 1)) {
+        return false;
+    }
+
+    /* A simulated node that is replaced starts again in the same microsecond, without an outage. */
+    if (history_next(h, EVENT_PROCESS_START, stop->proc, history_from(h, stop->at.us)) != NULL) {
+        return false;
+    }
+
+    for (HISTORY_OUTAGES(k, h, stop->at.us, stop->at.us)) {
+        const struct history_outage *o = &h->outages[k];
+        const bool this_one = proc_id_eq(o->proc, stop->proc) && o->service == SERVICE_NONE &&
+                              !o->degraded && o->from <= stop->at.us && o->until > stop->at.us;
+        if (this_one && (o->injected || o->until != HISTORY_FOREVER)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool has_fault_at(const struct history *h, int64_t at_us)
+{
+    for (size_t i = history_from(h, at_us); i < h->events_n && h->events[i].at.us == at_us; i++) {
+        if (h->events[i].kind == EVENT_FAULT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int64_t outages_run_end_us(const struct history *h)
+{
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_PROCESS_STOP && outages_is_shutdown(h, e)) {
+            /* A simulation can end in the microsecond of a fault, which still counts. */
+            const int64_t end_us = has_fault_at(h, e->at.us) ? e->at.us : e->at.us - 1;
+            return end_us > h->begin_us ? end_us : h->end_us;
+        }
+    }
+    return h->end_us;
 }

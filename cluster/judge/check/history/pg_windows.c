@@ -1,5 +1,6 @@
 #include "cluster/judge/check/history/pg_windows.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
@@ -113,13 +114,9 @@ static int64_t sleep_max_us(const struct history *h)
 
 static bool hang_ends_at(const struct history *h, struct proc_id proc, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at - 1, at)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && history_hangs(o) && o->until == at) {
-            return true;
-        }
-    }
-    return false;
+    const struct history_outage *hang =
+        disturbance_first(h, proc_set_of(proc), DISTURBANCE_SILENT, at - 1, at);
+    return hang != NULL && hang->until == at;
 }
 
 /* Whether the fault that opened the window ends here. A heal is logged after it took effect, so a
@@ -265,10 +262,11 @@ static void pair_windows(struct history *h, uint32_t pair)
 {
     struct pair_scan scan = {.h = h, .pair = pair, .first_us = HISTORY_FOREVER};
     const struct event start = {.at = {h->events_n > 0 ? h->events[0].at.us : h->begin_us}};
-    for (uint32_t i = 0; i < h->outages_n && scan.first_us == HISTORY_FOREVER; i++) {
-        if (h->outages[i].injected) {
-            scan.first_us = h->outages[i].from;
-        }
+    const struct history_outage *first =
+        disturbance_next(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_ANY | DISTURBANCE_IF_FAULT,
+                         INT64_MIN, HISTORY_FOREVER);
+    if (first != NULL) {
+        scan.first_us = first->from;
     }
 
     open_window(&scan, scan.active, &start);
@@ -367,14 +365,7 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
  * after it resumes. */
 static bool hangs(const struct history *h, struct proc_id proc, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at, at)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && fault_row(o->fault)->life == FAULT_LIFE_SLEEPS &&
-            o->from <= at && at < o->until) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, proc_set_of(proc), DISTURBANCE_ASLEEP, at, at);
 }
 
 static void add_both(struct history *h, uint32_t pair, int64_t from, int64_t until)

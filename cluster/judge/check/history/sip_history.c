@@ -1,5 +1,6 @@
 #include "cluster/judge/check/history/sip_history.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -66,16 +67,10 @@ struct sip_leg {
 /* When a fault next ended the CallManager that logged the event; FOREVER if none did. */
 static int64_t next_death_us(const struct history *h, const struct event *e)
 {
-    for (HISTORY_OUTAGES(i, h, e->at.us, h->end_us)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool ends_callmanager =
-            !o->degraded && !history_hangs(o) && o->service != SERVICE_CTIMANAGER;
-        if (proc_id_eq(o->proc, e->proc) && o->injected && ends_callmanager &&
-            o->from >= e->at.us) {
-            return o->from;
-        }
-    }
-    return HISTORY_FOREVER;
+    const struct history_outage *death =
+        disturbance_next(h, proc_set_of(e->proc),
+                         DISTURBANCE_CALLMANAGER_DEAD | DISTURBANCE_IF_FAULT, e->at.us, h->end_us);
+    return death != NULL ? death->from : HISTORY_FOREVER;
 }
 
 uint32_t sip_history_trunk_calls(const struct history *h, int64_t at)

@@ -39,6 +39,8 @@
 #define TOLERANCE_STEP_DOWN_ELECTIONS 4
 /* The time limit for gateways, which fail over together and without waiting for a timeout. */
 #define TOLERANCE_GATEWAY_FAILOVER_US INT64_C(3000000)
+/* A fleet learns of dropped datagrams with the next one, and logs them ten times a second. */
+#define TOLERANCE_DROP_LOG_US INT64_C(1000000)
 /* Media may pause for so many of their intervals. */
 #define TOLERANCE_GAP_INTERVALS 10
 

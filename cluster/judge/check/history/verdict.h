@@ -28,8 +28,10 @@ struct check_example {
     struct proc_id proc;
     struct device_id device;
     struct call_id call;
-    int64_t evidence_us; /* where to look, if the violation has no single moment */
-    int64_t request;     /* the number of a read of the workload that was wrong; 0: none */
+    int64_t evidence_us;      /* where to look, if the violation has no single moment */
+    enum event_kind kind;     /* the evidence is the events of this kind, of all processes */
+    int64_t request;          /* the number of a read of the workload that was wrong; 0: none */
+    char key[EVENT_TEXT_LEN]; /* of the workload; the evidence is its writes and reads */
     char finding[CHECK_FINDING_LEN]; /* what was expected, and what was found */
 };
 

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/agreement.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
@@ -91,12 +92,9 @@ static void judge_removals(const struct history *h, const struct device_info *in
  * they were just before. */
 static int64_t end_of(const struct history *h, struct proc_id fleet)
 {
-    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        if (proc_id_eq(h->outages[i].proc, fleet) && !h->outages[i].injected) {
-            return h->outages[i].from - 1;
-        }
-    }
-    return h->end_us;
+    const struct history_outage *stop = disturbance_first(
+        h, proc_set_of(fleet), DISTURBANCE_ANY | DISTURBANCE_IF_NO_FAULT, h->end_us, h->end_us);
+    return stop != NULL ? stop->from - 1 : h->end_us;
 }
 
 /* Whether all must know by `end` where the device is: it has a node, has not asked for another, and

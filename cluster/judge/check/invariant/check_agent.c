@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -63,20 +64,11 @@ static bool had_grace(const struct history *h, struct device_id device, int64_t 
  * first answers the requests that waited, from what it knew then. */
 static bool has_just_woken(const struct history *h, const struct event *routed, int64_t lost)
 {
-    const int64_t since = routed->at.us - TOLERANCE_BACKLOG_US;
-    for (HISTORY_OUTAGES(i, h, since, routed->at.us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (!proc_id_eq(o->proc, routed->proc) || !history_hangs(o)) {
-            continue;
-        }
-
-        const bool before_news = o->from <= lost + TOLERANCE_PHONE_NEWS_US;
-        const bool just_ended = o->until > since && o->until < routed->at.us + TOLERANCE_BACKLOG_US;
-        if (before_news && just_ended) {
-            return true;
-        }
-    }
-    return false;
+    const int64_t at = routed->at.us;
+    const struct history_outage *hang = disturbance_first(
+        h, proc_set_of(routed->proc), DISTURBANCE_SILENT, at - TOLERANCE_BACKLOG_US, at);
+    return hang != NULL && hang->from <= lost + TOLERANCE_PHONE_NEWS_US &&
+           hang->until < at + TOLERANCE_BACKLOG_US;
 }
 
 /* The last grant to a side of the agent's pair before the route; NULL if there is none. */
@@ -355,26 +347,22 @@ struct tally {
     struct check_example example;
 };
 
-/* Whether a process that carries the news of a phone from the registry to the router had a fault
- * since `since`: a side of the agent's pair, the node of its CTI Manager, or a controller side. */
-static bool was_news_hindered(const struct history *h, const struct event *routed, int64_t since)
+/* What disturbed a process that carries the news of a phone from the registry to the router: a side
+ * of the agent's pair, the node of its CTI Manager, or a controller side. */
+static enum excuse news_disturbed(const struct history *h, const struct event *routed,
+                                  int64_t since)
 {
     struct agent_info agent;
     if (!topology_agent_by_device(h->topology, routed->device, &agent)) {
-        return false;
+        return EXCUSE_NONE;
     }
 
-    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        const struct topology_proc *p = topology_proc_of(h->topology, id);
-        const bool side = p->kind == PROC_PG && p->pair == agent.pair;
-        if ((side || p->kind == PROC_ICM) && history_disturbed(h, id, since, routed->at.us)) {
-            return true;
-        }
-        if (side && history_disturbed(h, p->ctimanager_node, since, routed->at.us)) {
-            return true;
-        }
+    uint64_t carriers = design_kind(h->topology, PROC_ICM);
+    PROC_SET_EACH (side, design_pair(h->topology, agent.pair)) {
+        carriers |=
+            proc_set_of(side) | proc_set_of(topology_proc_of(h->topology, side)->ctimanager_node);
     }
-    return false;
+    return disturbance_in(h, carriers, DISTURBANCE_ANY, since, routed->at.us);
 }
 
 /* A SIP phone logs nothing, so it is lost when no node serves it. */
@@ -389,13 +377,11 @@ static void judge_sip_route(const struct history *h, const struct event *e, stru
 
     const struct event *change = history_owner_given(h, e->device, at);
     const int64_t lost = change != NULL ? change->at.us : h->begin_us;
+    const int64_t since = max(lost - TOLERANCE_PHONE_NEWS_US, at - TOLERANCE_LOGOUT_CAUSE_US);
     if (at - lost <= TOLERANCE_PHONE_NEWS_US ||
         proc_id_some(history_owner(h, e->device, at - TOLERANCE_PHONE_NEWS_US))) {
         cases_excuse(&t->cases, 1, "the phone had been lost for less than 1.5 s");
-    } else if (was_news_hindered(
-                   h, e, max(lost - TOLERANCE_PHONE_NEWS_US, at - TOLERANCE_LOGOUT_CAUSE_US))) {
-        cases_excuse(&t->cases, 1, "a fault may have kept the loss of a SIP phone from the router");
-    } else {
+    } else if (!cases_skip(&t->cases, news_disturbed(h, e, since))) {
         t->cases.judged++;
         t->to_nobody += check_note_if(&t->example, true, e);
     }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/invariant/judges.h"
@@ -9,35 +10,15 @@
 
 #include <stdio.h>
 
-#define FLEET_FAILED  "the fleet, which measures media, had a fault"
-#define SIP_TOOK_PART "a SIP device took part, and may fall silent when it likes"
-
-static uint32_t fleets(const struct history *h)
+/* The faults that disturb the fleets, which measure the media. A gateway's power does not, nor does
+ * the network of the only fleet, because its media never leaves the process. */
+static uint32_t faults_of_media(const struct history *h)
 {
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < h->topology->procs_n; i++) {
-        n += h->topology->procs[i].kind == PROC_FLEET;
+    uint32_t harmless = DISTURBANCE_GATEWAY;
+    if (members_count(design_kind(h->topology, PROC_FLEET)) == 1) {
+        harmless |= DISTURBANCE_CUT | DISTURBANCE_SLOW_LINK;
     }
-    return n;
-}
-
-/* Whether a fleet, which is what measures media, had a fault in from..until. A network fault of the
- * only fleet does not count, because its media never leaves the process. An external pause counts
- * only if `paused` is set. */
-static bool fleet_failed(const struct history *h, int64_t from, int64_t until, bool paused)
-{
-    bool only = fleets(h) == 1;
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        bool overlaps = o->from <= until && o->until >= from;
-        bool spares_media = o->fault == FAULT_ENTRY || (only && fault_has_parts(o->fault));
-        bool external_pause = o->outside && history_hangs(o);
-        bool harmless = spares_media || (external_pause && !paused);
-        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && overlaps && !harmless) {
-            return true;
-        }
-    }
-    return false;
+    return (DISTURBANCE_ANY & ~harmless) | DISTURBANCE_IF_FAULT;
 }
 
 /* For how long the leg can have counted the silence of a party that left at `left_us`. A gap ends
@@ -191,17 +172,17 @@ static bool caller_had_left(const struct history *h, const struct history_leg *l
     return false;
 }
 
-/* Whether the node had a fault that can delay its log. A wrong clock cannot. */
+/* Whether the node had a fault that can delay its log. */
 static bool may_lag(const struct history *h, struct proc_id node, int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->from <= until && from < o->until && o->fault != FAULT_CLOCK &&
-            history_is_about(o, node)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, proc_set_of(node), DISTURBANCE_HINDERS, from, until);
+}
+
+/* Whether the node's CallManager may have been unheard by its phones. */
+static bool may_be_silent(const struct history *h, struct proc_id node, int64_t from, int64_t until)
+{
+    const uint32_t still_sends = DISTURBANCE_NO_CTIMANAGER | DISTURBANCE_DISK;
+    return disturbance_in(h, proc_set_of(node), DISTURBANCE_HINDERS & ~still_sends, from, until);
 }
 
 /* Whether the device refused a message of a faulty node that it had left. A node whose log lags
@@ -242,7 +223,7 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
 
         const int64_t from = begin->at.us - expect_detection_us(h);
         const int64_t until = begin->at.us + expect_detection_us(h);
-        if (history_may_be_silent(h, server_of(h, joined, leg->call, begin->at.us), from, until) ||
+        if (may_be_silent(h, server_of(h, joined, leg->call, begin->at.us), from, until) ||
             refused_old_owner(h, joined, from, until)) {
             return leg->end_us - begin->at.us;
         }
@@ -260,8 +241,8 @@ static bool separates_parties(enum key key)
 /* Whether a fault of the leg's CallManager may have kept what happened at `at` from its phone. */
 static bool may_not_know(const struct history *h, const struct history_leg *leg, int64_t at)
 {
-    return history_may_be_silent(h, history_leg_server(h, leg, at), at - expect_detection_us(h),
-                                 at + TOLERANCE_IN_FLIGHT_US);
+    return may_be_silent(h, history_leg_server(h, leg, at), at - expect_detection_us(h),
+                         at + TOLERANCE_IN_FLIGHT_US);
 }
 
 /* How long the leg was silent because a hold or transfer stopped the other parties' media, and this
@@ -332,7 +313,7 @@ static const char *excuse_of(const struct history *h, const struct history_leg *
 {
     const int64_t most = check_call_pause_max(h);
     if (sip_history_in_call(h, leg->call) || sip_history_in_call(h, leg->moved_from)) {
-        return SIP_TOOK_PART;
+        return cases_reason(EXCUSE_OUTSIDER);
     }
     if (leg->received == 0 && (never_connected(h, leg) || caller_had_left(h, leg))) {
         return "the other party was never connected";
@@ -360,15 +341,17 @@ int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
 
 struct check_gaps check_call_gaps(const struct history *h)
 {
+    const uint64_t fleets = design_kind(h->topology, PROC_FLEET);
+    const uint32_t faults = faults_of_media(h);
     struct check_gaps t = {0};
+
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         int64_t end = leg->open ? h->end_us : leg->end_us;
         if (leg->answer_us == 0 || !history_covers_leg(h, leg)) {
             continue;
         }
-        if (fleet_failed(h, leg->begin_us, end, true)) {
-            cases_excuse(&t.cases, 1, FLEET_FAILED);
+        if (cases_skip(&t.cases, disturbance_in(h, fleets, faults, leg->begin_us - 1, end))) {
             continue;
         }
 
@@ -384,7 +367,6 @@ struct check_gaps check_call_gaps(const struct history *h)
             continue;
         }
 
-        t.cases.judged++;
         int64_t most = check_call_pause_max(h);
         int64_t gap = leg->gap_us;
 
@@ -397,6 +379,12 @@ struct check_gaps check_call_gaps(const struct history *h)
             t.longest_us = gap;
             t.worst = leg;
         }
+        if (gap > most && cases_skip(&t.cases, disturbance_of_media(h, leg->begin_us, end))) {
+            t.starved++;
+            continue;
+        }
+
+        t.cases.judged++;
         if (gap > most && (t.bad++ == 0 || leg->begin_us < t.first->begin_us)) {
             t.first = leg;
         }
@@ -410,11 +398,14 @@ void check_call_1(const struct history *h, struct check_result *ret)
     const struct check_gaps t = check_call_gaps(h);
     const uint64_t sip_talks = sip_history_legs(h, INT64_MIN).talks;
     ret->cases = t.cases;
-    cases_excuse(&ret->cases, sip_talks, SIP_TOOK_PART);
+    cases_excuse(&ret->cases, sip_talks, cases_reason(EXCUSE_OUTSIDER));
 
-    if (t.bad == 0 && fleet_failed(h, h->rehearsed_us, h->end_us, false)) {
+    /* A stall of the machine has excused the talks that it hit, and leaves the others judged. */
+    const uint32_t faults = faults_of_media(h) & ~(uint32_t)DISTURBANCE_STALL;
+    if (t.bad == 0 && disturbance_in(h, design_kind(h->topology, PROC_FLEET), faults,
+                                     h->rehearsed_us, h->end_us)) {
         ret->blind = true;
-        check_report(ret, VERDICT_INCONCLUSIVE, FLEET_FAILED);
+        check_report(ret, VERDICT_INCONCLUSIVE, "the fleet, which measures media, had a fault");
         return;
     }
 
@@ -427,7 +418,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
         }
     }
 
-    if (without_room > 0) {
+    if (t.bad == 0 && without_room > 0) {
         ret->blind = true;
         check_report(
             ret, VERDICT_INCONCLUSIVE,
@@ -435,12 +426,12 @@ void check_call_1(const struct history *h, struct check_result *ret)
             (unsigned long long)without_room);
         return;
     }
-    if (t.bad > 0 && dropped > 0) {
+    if (t.bad == 0 && t.starved > 0) {
         ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
                      "raise net.core.rmem_max, or make fewer calls",
-                     (unsigned long long)t.bad, (unsigned long long)t.judged,
+                     (unsigned long long)t.starved, (unsigned long long)t.judged,
                      (unsigned long long)dropped);
         return;
     }

@@ -226,7 +226,7 @@ static uint32_t due_disposition(const struct content *c, const struct ledger_ent
     const struct history_leg *leg = &c->h->legs[entry->leg];
     const int64_t until = max(row->at_us, leg->end_us) + TOLERANCE_KEY_US;
     const struct calm_period *p = calm_during(&c->calm, caller->begin_us - TOLERANCE_KEY_US, until);
-    if (p == NULL || !service_is_own_call(&c->calm, leg->call, until) ||
+    if (p == NULL || service_call_excuse(&c->calm, leg->call, until) != EXCUSE_NONE ||
         !calm_has_pair(&c->calm, p, row->pair) || entry->rows_n != 1 ||
         caller->reason == REASON_CONFERENCED || dial_may_be_forwarded(c->h, caller) ||
         has_key_near_end(c->h, leg)) {
@@ -285,6 +285,15 @@ static void note_wrong_times(struct content *c, const struct history_leg *leg,
     note_wrong(c, &c->times, leg, "TalkTime/WorkTime/Duration", due, found);
 }
 
+static void note_wrong_date(struct content *c, const struct history_leg *leg,
+                            const struct history_row *row)
+{
+    char found[CHECK_DEVICE_LEN];
+    snprintf(found, sizeof found, "WallUs %+lld s",
+             (long long)(row->misdated_us / duration_ms(1000).us));
+    note_wrong(c, &c->times, leg, "DateTime", "WallUs", found);
+}
+
 static void judge_row(struct content *c, const struct ledger_entry *entry,
                       const struct history_row *row)
 {
@@ -305,6 +314,9 @@ static void judge_row(struct content *c, const struct ledger_entry *entry,
         note_wrong(c, &c->callers, leg, "ANI", known->from, row->ani);
     } else if (!has_number(c, row, caller)) {
         note_wrong(c, &c->numbers, leg, "DigitsDialed", known->to, row->digits);
+    } else if (row->misdated_us > TOLERANCE_ROUNDING_US ||
+               row->misdated_us < -TOLERANCE_ROUNDING_US) {
+        note_wrong_date(c, leg, row);
     } else if (!entry->at_route_point && !has_agent(c, row, leg, seen_caller)) {
         note_wrong_number(c, &c->agents, leg, "AgentPeripheralNumber", leg->agent.v, row->agent.v);
     } else if (!entry->at_route_point && !has_times(c, row, leg, seen_caller)) {
@@ -379,8 +391,11 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
 
     for (const struct ledger_entry *entry = l->entries; entry < l->entries + l->entries_n;
          entry++) {
-        if (entry->leg == UINT32_MAX || entry->found >= LEDGER_LOST ||
-            !expected_service_is_promised(h, h->legs[entry->leg].begin_us)) {
+        if (entry->leg == UINT32_MAX || entry->found >= LEDGER_LOST) {
+            continue; /* TCD-1 judges it */
+        }
+        if (!expected_service_is_promised(h, h->legs[entry->leg].begin_us)) {
+            cases_excuse(&ret->cases, entry->rows_n, cases_reason(EXCUSE_UNLOGGED));
             continue;
         }
         for (uint32_t i = 0; i < entry->rows_n; i++) {

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/sip_history.h"
@@ -19,7 +20,6 @@
 
 #define IN_A_CALL "the device was still in a call at the end"
 #define NO_POWER  "the gateway had no power"
-#define TOO_SOON  "the run ended before the bound"
 
 struct tally {
     uint64_t expected, moved;
@@ -27,7 +27,7 @@ struct tally {
     struct check_example missing; /* a device that did not move in time */
     uint64_t on_the_way;          /* devices still moving when the run ended */
     struct cases cases;           /* those that are excused */
-    bool kept_away;               /* some devices ended at a backup, and rightly so */
+    bool at_backup;               /* some devices ended at a backup, and rightly so */
     bool unbound; /* some devices had no healthy node to go to, so no bound applies */
 };
 
@@ -51,12 +51,10 @@ static bool stayed(const struct history *h, struct device_id id, const struct hi
         return false;
     }
 
-    for (HISTORY_OUTAGES(i, h, o->until, at)) {
-        const struct history_outage *next = &h->outages[i];
-        bool later = proc_id_eq(next->proc, o->proc) && next->from > o->until;
-        if (later && next->from <= at) {
-            at = next->from - 1;
-        }
+    const struct history_outage *next =
+        disturbance_next(h, proc_set_of(o->proc), DISTURBANCE_ANY, o->until + 1, at);
+    if (next != NULL) {
+        at = next->from - 1;
     }
 
     return proc_id_eq(history_server(h, id, at), o->proc);
@@ -103,9 +101,9 @@ static bool is_only_fault(const struct history *h, const struct history_outage *
 }
 
 /* Whether a device that is cut off from its node could register elsewhere up to `until`. A cut is
- * an outage of the backups too, so has_refuge would never find one. */
-static bool has_refuge_beyond(const struct history *h, const struct device_info *info,
-                              const struct history_outage *cut, int64_t until)
+ * an outage of the backups too, so has_healthy_backup would never find one. */
+static bool has_backup_beyond_cut(const struct history *h, const struct device_info *info,
+                                  const struct history_outage *cut, int64_t until)
 {
     if (!is_only_fault(h, cut, cut->from - h->topology->timers.live_bound.us, until)) {
         return false;
@@ -118,16 +116,16 @@ static bool has_refuge_beyond(const struct history *h, const struct device_info 
 
 /* Whether a device that loses `lost` could register elsewhere throughout from..until. That needs a
  * healthy member of its group, and without islands a healthy majority of the voters (REG-2). */
-static bool has_refuge(const struct history *h, const struct device_info *info, struct proc_id lost,
-                       int64_t from, int64_t until)
+static bool has_healthy_backup(const struct history *h, const struct device_info *info,
+                               struct proc_id lost, int64_t from, int64_t until)
 {
-    bool refuge = false;
+    bool healthy = false;
     const struct topology_group *g = &h->topology->groups[info->group];
     for (uint32_t i = 0; i < g->members_n; i++) {
-        refuge = refuge || (!proc_id_eq(g->members[i], lost) &&
-                            connectivity_node_sound(h, g->members[i], from, until));
+        healthy = healthy || (!proc_id_eq(g->members[i], lost) &&
+                              connectivity_node_sound(h, g->members[i], from, until));
     }
-    return refuge && (topology_has_islands(h->topology) || history_majority(h, from, until));
+    return healthy && (topology_has_islands(h->topology) || history_majority(h, from, until));
 }
 
 /* When a phone that was idle at `at` was free to move; usually `at`. The phone may detect the loss
@@ -217,11 +215,11 @@ static void count_failovers(const struct history *h, const struct history_outage
         }
 
         /* Such a device is no case: many cuts would outweigh the moves that were judged. */
-        if (o->degraded && !has_refuge_beyond(h, &info, o, from + bound)) {
+        if (o->degraded && !has_backup_beyond_cut(h, &info, o, from + bound)) {
             t->unbound = true;
             continue;
         }
-        if (!o->degraded && !has_refuge(h, &info, o->proc, o->from, from + bound)) {
+        if (!o->degraded && !has_healthy_backup(h, &info, o->proc, o->from, from + bound)) {
             t->unbound = true;
             cases_excuse(&t->cases, 1,
                          "the device had no healthy backup, or the registry no majority");
@@ -257,7 +255,7 @@ static void count_failovers(const struct history *h, const struct history_outage
         t->moved += early;
         t->slowest = max(t->slowest, slowest);
     } else {
-        cases_excuse(&t->cases, early + on_the_way, TOO_SOON);
+        cases_excuse(&t->cases, early + on_the_way, cases_reason(EXCUSE_RUN_ENDED));
     }
     t->on_the_way += on_the_way;
 }
@@ -332,8 +330,8 @@ static int64_t manual_until(const struct history *h)
 
 /* Whether a device is rightly at `server` when the run ends, although it reaches `home`: a fault
  * that still lasts has taken the lease of that node, or parts the two nodes. */
-static bool is_kept_away(const struct expected_service *p, struct proc_id home,
-                         struct proc_id server)
+static bool backup_is_expected(const struct expected_service *p, struct proc_id home,
+                               struct proc_id server)
 {
     const struct history *h = p->h;
     if (!proc_id_some(server) || !expected_service_is_promised(h, p->at)) {
@@ -434,8 +432,8 @@ static void count_at_home(const struct history *h, struct tally *t)
         }
 
         const struct proc_id server = history_server(h, id, h->end_us);
-        bool there = proc_id_eq(server, target) || is_kept_away(&end, target, server);
-        t->kept_away = t->kept_away || (there && !proc_id_eq(server, target));
+        bool there = proc_id_eq(server, target) || backup_is_expected(&end, target, server);
+        t->at_backup = t->at_backup || (there && !proc_id_eq(server, target));
         if (!there && is_refused_by_design(&end, &info, target)) {
             cases_excuse(&t->cases, 1, "a fault left the device no node that could serve it");
             continue;
@@ -459,7 +457,7 @@ static void count_at_home(const struct history *h, struct tally *t)
         t->expected += early;
         t->moved += early;
     } else {
-        cases_excuse(&t->cases, early + on_the_way, TOO_SOON);
+        cases_excuse(&t->cases, early + on_the_way, cases_reason(EXCUSE_RUN_ENDED));
     }
 }
 
@@ -522,7 +520,7 @@ void check_home_1(const struct history *h, struct check_result *ret)
     if (home.expected > 0) {
         snprintf(end, sizeof end, "; %u of %u %s%s at the end", (unsigned)home.moved,
                  (unsigned)home.expected, moved.expected > 0 ? "" : "devices ",
-                 home.kept_away ? "in place" : "at home");
+                 home.at_backup ? "in place" : "at home");
     }
     if (bad > 0) {
         ret->example = moved.missing.device.v != 0 ? moved.missing : home.missing;
@@ -549,20 +547,6 @@ static int64_t detection_us(const struct history *h)
     return topology_silence(h->topology).us + 2 * t->phone_keepalive.us + t->node_down_after.us;
 }
 
-/* Whether the CallManager was down at some time in from..until. */
-static bool was_down(const struct history *h, struct proc_id node, int64_t from, int64_t until)
-{
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool stops_callmanager = !o->degraded && o->service != SERVICE_CTIMANAGER;
-        if (proc_id_eq(o->proc, node) && stops_callmanager && o->from <= until &&
-            o->until >= from) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether the registry had taken the device from the node that owned it under `epoch`. That node
  * may learn of it much later, for example if the leader's disk stalls. */
 static bool was_taken(const struct history *h, struct device_id device, uint32_t epoch,
@@ -578,7 +562,9 @@ static bool had_reason(const struct history *h, struct proc_id fleet, struct pro
                        int64_t left, int64_t moved)
 {
     int64_t from = awake_start(h, fleet, left, detection_us(h));
-    return was_down(h, node, from, moved) || connectivity_hindered(h, node, fleet, from, moved) ||
+    const uint32_t down = DISTURBANCE_CALLMANAGER_DEAD | DISTURBANCE_SILENT;
+    return disturbance_in(h, proc_set_of(node), down, from, moved) ||
+           connectivity_hindered(h, node, fleet, from, moved) ||
            history_lacked_lease(h, node, from, moved);
 }
 

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
@@ -114,14 +115,7 @@ static void report_example(const struct history *h, const struct tally *t, const
 static bool is_slowed(const struct history *h, struct proc_id node, struct proc_id peer,
                       int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->fault == FAULT_SLOW && history_is_about(o, node) &&
-            connectivity_hinders(h, o, peer)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_towards(h, node, peer, DISTURBANCE_SLOW_LINK, from, until) != NULL;
 }
 
 static void judge_overlap(const struct history *h, const struct meeting *m, struct tally *t)
@@ -167,13 +161,9 @@ void check_island_1(const struct history *h, struct check_result *ret)
 /* Whether the run ends with a quorum, and with no fault that could hold up a message. */
 static bool ends_healed(const struct history *h)
 {
-    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (history_silences(o) && o->net != FAULT_NET_PRIVATE && o->until == HISTORY_FOREVER) {
-            return false;
-        }
-    }
-    return history_quorum(h, h->end_us);
+    const uint32_t kinds = DISTURBANCE_DELAYS | DISTURBANCE_IF_VISIBLE | DISTURBANCE_IF_LASTING;
+    return !disturbance_in(h, DISTURBANCE_ALL_PROCS, kinds, h->end_us, h->end_us) &&
+           history_quorum(h, h->end_us);
 }
 
 static struct proc_id recorded_owner(const struct history *h, struct device_id device, int64_t at)
@@ -233,7 +223,7 @@ void check_island_2(const struct history *h, struct check_result *ret)
 
     if (at_end) {
         ret->cases.judged = agree + late;
-        cases_excuse(&ret->cases, h->devices_n - agree - late, "the run ended before the bound");
+        cases_excuse(&ret->cases, h->devices_n - agree - late, cases_reason(EXCUSE_RUN_ENDED));
     }
     if (late > 0) {
         check_fail(

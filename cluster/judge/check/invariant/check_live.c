@@ -1,8 +1,11 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/invariant/redundancy.h"
+#include "cluster/judge/check/invariant/unhealed_outage.h"
 #include "node/base/event_values.h"
 #include "node/base/fault_event.h"
 #include "node/base/minmax.h"
@@ -152,30 +155,43 @@ static int64_t device_late(const struct history *h, struct device_id id, int64_t
     return served > idle_at ? served - idle_at : 0;
 }
 
-/* How long after `calm` the last recovery came: a registration, a new leader or an active PG
- * side. */
-static int64_t steady_after(const struct history *h, int64_t calm)
+/* The last step of the recovery after `calm`. */
+struct last_step {
+    struct check_example who;
+    const char *what;
+};
+
+static void note_step(struct last_step *last, struct check_example who, const char *what)
 {
-    int64_t steady = 0;
-    for (uint32_t d = 1; d <= h->devices_n; d++) {
-        steady = max(steady, device_late(h, (struct device_id){d}, calm));
+    if (who.at_us > last->who.at_us) {
+        *last = (struct last_step){who, what};
+    }
+}
+
+static struct last_step last_step_after(const struct history *h, int64_t calm)
+{
+    struct last_step last = {.who.at_us = calm};
+    for (struct device_id id = {1}; id.v <= h->devices_n; id.v++) {
+        const struct check_example who = {.at_us = calm + device_late(h, id, calm), .device = id};
+        note_step(&last, who, "a device to register");
     }
 
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_RAFT_SERVING && e->at.us - calm > steady) {
-            steady = e->at.us - calm;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_RAFT_SERVING) {
+            const struct check_example who = {
+                .at_us = e->at.us, .proc = e->proc, .kind = EVENT_RAFT_SERVING};
+            note_step(&last, who, "the last election of a Raft leader");
         }
     }
 
-    for (uint32_t i = 0; i < h->windows_n; i++) {
-        const struct history_window *w = &h->windows[i];
-        if (w->until != HISTORY_FOREVER && w->until - calm > steady) {
-            steady = w->until - calm;
+    for (const struct history_window *w = h->windows; w < h->windows + h->windows_n; w++) {
+        if (w->until != HISTORY_FOREVER) {
+            const struct check_example who = {
+                .at_us = w->until, .proc = w->after, .kind = EVENT_PG_ACTIVE};
+            note_step(&last, who, "a PG side to become active");
         }
     }
-
-    return steady;
+    return last;
 }
 
 /* The number of PG pairs without an active side at the end. */
@@ -219,8 +235,8 @@ static struct check_example late_member(const struct history *h, int64_t calm)
     const int64_t bound = h->topology->timers.live_bound.us;
 
     /* A node that exited because of its disk starts only after the heal. */
-    while (expected_service_next_change(h, calm) <= calm + bound) {
-        calm = expected_service_next_change(h, calm);
+    while (disturbance_next_change_us(h, calm) <= calm + bound) {
+        calm = disturbance_next_change_us(h, calm);
     }
 
     const int64_t due = calm + bound;
@@ -246,10 +262,8 @@ static struct check_example late_member(const struct history *h, int64_t calm)
  * HISTORY_FOREVER. */
 static int64_t undone_at(const struct history *h, const struct history_outage *o)
 {
-    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        if (h->outages[i].degraded && history_is_about(&h->outages[i], o->proc)) {
-            return HISTORY_FOREVER;
-        }
+    if (disturbance_in(h, proc_set_of(o->proc), DISTURBANCE_DEGRADED, h->end_us - 1, h->end_us)) {
+        return HISTORY_FOREVER;
     }
 
     /* A hung process that is killed has two faults, but one outage. */
@@ -323,10 +337,10 @@ static bool report_absent(const struct history *h, int64_t calm, struct check_re
 /* Whether the machine of a fleet was turned off from outside, and the fleet never ran again. */
 static bool fleet_turned_off(const struct history *h)
 {
-    for (HISTORY_OUTAGES(i, h, h->end_us, h->end_us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->outside && o->until == HISTORY_FOREVER && history_kind(h, o->proc) == PROC_FLEET &&
-            (o->fault == FAULT_STOP || o->fault == FAULT_POWER)) {
+    PROC_SET_EACH (fleet, design_kind(h->topology, PROC_FLEET)) {
+        const struct history_outage *o =
+            disturbance_first(h, proc_set_of(fleet), DISTURBANCE_DEAD, h->end_us, h->end_us);
+        if (o != NULL && o->outside && (o->fault == FAULT_STOP || o->fault == FAULT_POWER)) {
             return true;
         }
     }
@@ -352,10 +366,11 @@ void check_live_1(const struct history *h, struct check_result *ret)
     uint32_t passive = passive_pairs(h);
     uint32_t silent = unheld(h);
     int64_t calm = history_recovers_since(h);
-    int64_t steady = steady_after(h, calm);
+    const struct last_step last = last_step_after(h, calm);
+    const int64_t steady = last.who.at_us - calm;
 
     ret->cases.judged = history_covers(h, h->end_us);
-    if (report_absent(h, calm, ret)) {
+    if (report_absent(h, calm, ret) || redundancy_report(h, ret)) {
         return;
     }
 
@@ -363,7 +378,7 @@ void check_live_1(const struct history *h, struct check_result *ret)
     /* The end of a part is not the end of the run, and a fault may still last then. */
     bool well = all_serve || !history_covers(h, h->end_us);
     if (h->end_us < calm + bound && (!well || unnoticed(h))) {
-        cases_excuse(&ret->cases, ret->cases.judged, "the run ended before the bound");
+        cases_excuse(&ret->cases, ret->cases.judged, cases_reason(EXCUSE_RUN_ENDED));
         ret->cases.judged = 0;
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "the run ended %lld ms after the last fault, before the bound of %lld ms",
@@ -380,9 +395,15 @@ void check_live_1(const struct history *h, struct check_result *ret)
         return;
     }
     if (steady > bound && history_covers(h, calm + steady)) {
-        ret->example.at_us = calm + steady;
-        check_fail(ret, "the recovery took %lld ms after the last fault, and may take %lld ms",
-                   (long long)(steady / 1000), (long long)(bound / 1000));
+        ret->example = last.who;
+        check_fail(ret,
+                   "the recovery took %lld ms after the last fault, and may take %lld ms: it "
+                   "waited for %s",
+                   (long long)(steady / 1000), (long long)(bound / 1000), last.what);
+        return;
+    }
+
+    if (unhealed_outage_report(h, ret)) {
         return;
     }
 

@@ -2,8 +2,10 @@
  * only an outage that lasts, because a sound site has short ones, as when a phone moves. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/actual_service.h"
 #include "cluster/judge/check/history/agent_readiness.h"
 #include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -56,44 +58,30 @@ static void count(struct look *l, enum user user, struct device_id device, bool 
 
 /* -- Phones, gateways and desktops. -- */
 
-typedef bool device_test(const struct look *l, struct device_id device, struct proc_id fleet,
-                         int64_t at);
+typedef bool device_test(const struct expected_service *p, struct device_id device,
+                         struct proc_id fleet, int64_t at);
 
 static bool lately(const struct look *l, device_test *holds, struct device_id device,
                    struct proc_id fleet)
 {
     for (int64_t i = 0; i <= SAMPLES; i++) {
-        if (holds(l, device, fleet, l->at - (l->at - l->from) * i / SAMPLES)) {
+        if (holds(&l->prospect, device, fleet, l->at - (l->at - l->from) * i / SAMPLES)) {
             return true;
         }
     }
     return false;
 }
 
-static bool reaches(const struct look *l, struct proc_id from, struct proc_id to)
-{
-    return history_kind(l->h, to) != PROC_NONE && history_up(l->h, to, SERVICE_NONE, l->at) &&
-           !proc_set_has(l->prospect.cut[from.v], to);
-}
-
-/* The device says where it is registered. That is worth nothing at a node that refuses calls. */
-static bool can_call(const struct look *l, struct device_id device, struct proc_id fleet,
-                     int64_t at)
-{
-    const struct proc_id node = history_server(l->h, device, at);
-    return reaches(l, fleet, node) && expected_service_takes_calls(l->h, node, at);
-}
-
-static bool is_in_call(const struct look *l, struct device_id device, struct proc_id fleet,
-                       int64_t at)
+static bool is_in_call(const struct expected_service *p, struct device_id device,
+                       struct proc_id fleet, int64_t at)
 {
     (void)fleet;
-    return history_busy_until(l->h, device, at) > at;
+    return history_busy_until(p->h, device, at) > at;
 }
 
 static void judge_device(struct look *l, struct device_id id, const struct device_info *device)
 {
-    const bool served = lately(l, can_call, id, device->fleet);
+    const bool served = lately(l, actual_service_can_call, id, device->fleet);
     const enum expected_service_obstacle obstacle =
         expected_service_of_device(&l->prospect, device);
     if (obstacle == EXPECTED_SERVICE_NO_NODE && topology_srst_place(l->h->topology, id) != 0) {
@@ -105,35 +93,6 @@ static void judge_device(struct look *l, struct device_id id, const struct devic
         return;
     }
     count(l, USER_DEVICE, id, served, obstacle);
-}
-
-/* The PG side or desktop server that last accepted the desktop at this phone. */
-static struct proc_id opened_at(const struct history *h, struct device_id phone, int64_t at)
-{
-    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
-    for (uint32_t i = key_index_before(row, history_from(h, at + 1)); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_DESKTOP_OPEN && device_id_eq(e->device, phone)) {
-            return e->peer;
-        }
-    }
-    return (struct proc_id){0};
-}
-
-static bool has_desktop(const struct look *l, struct device_id phone, struct proc_id fleet,
-                        int64_t at)
-{
-    const struct history *h = l->h;
-    const struct proc_id server = opened_at(h, phone, at);
-    if (!reaches(l, fleet, server)) {
-        return false;
-    }
-    if (history_kind(h, server) == PROC_PG) {
-        return expected_service_is_active(h, server, at);
-    }
-
-    const struct event *e = history_last(h, EVENT_DESKTOP_SERVER, server, history_from(h, at + 1));
-    return e != NULL && reaches(l, server, e->peer) && expected_service_is_active(h, e->peer, at);
 }
 
 /* A fleet with a fault of its own is no witness, and SIP devices and route points have none. */
@@ -156,7 +115,8 @@ static void judge_devices(struct look *l)
         const struct topology_agent *agent = &t->agents[i];
         const struct proc_id fleet = topology_desktop(t, agent->phone);
         if (is_witness(l, fleet)) {
-            count(l, USER_DESKTOP, agent->phone, lately(l, has_desktop, agent->phone, fleet),
+            count(l, USER_DESKTOP, agent->phone,
+                  lately(l, actual_service_has_desktop, agent->phone, fleet),
                   expected_service_of_desktop(&l->prospect, fleet, agent->pair));
         }
     }
@@ -179,12 +139,9 @@ struct team {
 /* Whether every process and link works well, or not at all. A slow one may delay any agent. */
 static bool is_nothing_slow(const struct look *l)
 {
-    for (HISTORY_OUTAGES(i, l->h, l->from, l->until)) {
-        if (fault_row(l->h->outages[i].fault)->notice == FAULT_NOTICE_DELAY) {
-            return false;
-        }
-    }
-    return true;
+    const uint32_t slow = DISTURBANCE_SLOW_LINK | DISTURBANCE_DISK | DISTURBANCE_CPU |
+                          DISTURBANCE_MEMORY | DISTURBANCE_CLOCK;
+    return !disturbance_in(l->h, DISTURBANCE_ALL_PROCS, slow, l->from, l->until);
 }
 
 static void find_teams(const struct look *l, struct team *teams)
@@ -318,12 +275,7 @@ static void judge_callers(struct look *l)
 
 static bool has_fault(const struct history *h, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at, at)) {
-        if (h->outages[i].injected) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_ANY | DISTURBANCE_IF_FAULT, at, at);
 }
 
 /* Judge a time in which no outage began or ended. */
@@ -355,8 +307,8 @@ void check_live_2(const struct history *h, struct check_result *ret)
 {
     struct look l = {.h = h, .result = ret};
     agent_readiness_find(h, &l.staff);
-    for (int64_t from = expected_service_next_change(h, INT64_MIN); from < h->end_us;) {
-        const int64_t until = min(expected_service_next_change(h, from), h->end_us);
+    for (int64_t from = disturbance_next_change_us(h, INT64_MIN); from < h->end_us;) {
+        const int64_t until = min(disturbance_next_change_us(h, from), h->end_us);
         judge_period(&l, from, until);
         from = until;
     }

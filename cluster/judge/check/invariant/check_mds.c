@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "proto/msg.h"
@@ -58,17 +59,6 @@ static bool is_link(const struct event *e)
     return e->kind == EVENT_LINK_UP || e->kind == EVENT_LINK_DOWN;
 }
 
-static bool was_paused(const struct history *h, struct proc_id side, int64_t from, int64_t until)
-{
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, side) && o->from <= until && from < o->until && !o->degraded) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether `e` belongs to a later step than `since`. A link event always begins a step. */
 static bool is_later_step(const struct history *h, const struct event *since, const struct event *e)
 {
@@ -76,7 +66,7 @@ static bool is_later_step(const struct history *h, const struct event *since, co
         return true;
     }
     return e->at.us - since->at.us > (h->exact ? 0 : TOLERANCE_MDS_STEP_US) &&
-           !was_paused(h, e->proc, since->at.us, e->at.us);
+           !disturbance_in(h, proc_set_of(e->proc), DISTURBANCE_DOWN, since->at.us, e->at.us);
 }
 
 static void blame(const struct history *h, struct life *life, struct tally *tally)

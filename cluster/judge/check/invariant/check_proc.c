@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/outages.h"
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
@@ -9,13 +10,7 @@
 static bool starved(const struct history *h, const struct history_outage *end)
 {
     /* The crash is dated by the process's last event, which may precede the fault. */
-    for (HISTORY_OUTAGES(i, h, end->from, end->until)) {
-        if (h->outages[i].fault == FAULT_STARVE_MEMORY &&
-            proc_id_eq(h->outages[i].proc, end->proc)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, proc_set_of(end->proc), DISTURBANCE_MEMORY, end->from - 1, end->until);
 }
 
 void check_proc_1(const struct history *h, struct check_result *ret)

@@ -28,6 +28,7 @@ struct queues {
     struct chance *chances; /* by skill and `early`; `late` is then the highest so far */
     size_t chances_n, chances_cap;
     uint64_t ready, stuck, served, passed_over;
+    struct cases cases; /* the excused ones */
     struct check_example example;
 };
 
@@ -70,6 +71,19 @@ static void judge_spell(struct queues *q, const struct calm_period *p,
     }
 }
 
+/* Why it does not count that the agent became ready. */
+static enum excuse spell_excuse(const struct queues *q, const struct agent_readiness_spell *s)
+{
+    const struct calm_period *p = calm_during(&q->calm, s->from, s->from + 1);
+    if (p == NULL) {
+        return calm_excuse(&q->calm, s->from, s->from + 1);
+    }
+    if (!proc_set_has(p->nodes, history_server(q->h, s->agent->phone, s->from))) {
+        return EXCUSE_MOVED;
+    }
+    return calm_has_pair(&q->calm, p, s->agent->pair) ? EXCUSE_NONE : EXCUSE_DOWN;
+}
+
 static void judge_agents(struct queues *q)
 {
     const struct calm_period *end = q->calm.periods + q->calm.n;
@@ -77,6 +91,9 @@ static void judge_agents(struct queues *q)
     agent_readiness_find(q->h, &staff);
 
     for (const struct agent_readiness_spell *s = staff.spells; s < staff.spells + staff.n; s++) {
+        if (s->ready && history_covers(q->h, s->from)) {
+            (void)cases_skip(&q->cases, spell_excuse(q, s));
+        }
         for (const struct calm_period *p = calm_after(&q->calm, s->from);
              p < end && p->from < s->until; p++) {
             judge_spell(q, p, s);
@@ -150,12 +167,18 @@ static void note_served(struct queues *q, const struct event *e)
 {
     struct dial d;
     const struct topology_dialled *number = queue_of(q->h, e, &d);
-    if (number == NULL || !dial_is_served(q->h, &d) ||
-        calm_during(&q->calm, e->at.us, d.waited_until) == NULL) {
+    if (number == NULL || !dial_is_served(q->h, &d)) {
         return;
     }
 
-    q->served += history_covers_call(q->h, e->call, e->at.us);
+    const bool covered = history_covers_call(q->h, e->call, e->at.us);
+    const enum excuse excuse = calm_excuse(&q->calm, e->at.us, d.waited_until);
+    if (excuse != EXCUSE_NONE) {
+        cases_excuse(&q->cases, covered, cases_reason(excuse));
+        return;
+    }
+
+    q->served += covered;
     add_chance(q, (struct chance){number->skill, d.waited_until, e->at.us, true});
 }
 
@@ -228,6 +251,7 @@ void check_queue_agt_3(const struct history *h, struct check_result *ret)
     free(q.chances);
     calm_free(&q.calm);
 
+    ret->cases = q.cases;
     const enum verdict verdict = check_verdict(ret, q.served + q.ready, q.passed_over + q.stuck);
     ret->example = q.example;
     if (verdict == VERDICT_FAIL) {

@@ -10,6 +10,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 struct findings {
     uint64_t devices, registrations, lookups, beyond, wrong;
@@ -196,7 +197,9 @@ static void report(const struct history *h, const struct operations *l, const st
                    proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
                    op->epoch, (double)(op->answer - h->begin_us) / 1e6);
     } else if (w->wrong != NULL) {
-        ret->example = (struct check_example){.at_us = w->wrong->at.us, .proc = w->node};
+        ret->example = (struct check_example){.at_us = w->wrong->at.us};
+        snprintf(ret->example.key, sizeof ret->example.key, "%.*s",
+                 (int)strcspn(w->wrong->text, "="), w->wrong->text);
         check_report(ret, VERDICT_FAIL, "%s", w->violation);
     } else if (f->lookups == 0 && w->reads == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -120,7 +121,7 @@ static void judge_absence(const struct history *h, struct absence a, struct find
             return;
         }
 
-        const int64_t change = expected_service_next_change(h, from);
+        const int64_t change = disturbance_next_change_us(h, from);
         from = min(history_plus(change, h->topology->timers.phone_keepalive.us), due);
     }
 }
@@ -197,13 +198,8 @@ static bool may_have_asked_again(const struct history *h, const struct event *re
 static int64_t running_since(const struct history *h, struct proc_id node, int64_t from,
                              int64_t until)
 {
-    int64_t since = from;
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (history_is_about(o, node) && !history_hits_network(o)) {
-            since = max(since, o->until);
-        }
-    }
+    const uint32_t kinds = DISTURBANCE_DOWN | DISTURBANCE_DISK | DISTURBANCE_CLOCK;
+    const int64_t since = disturbance_over_us(h, proc_set_of(node), kinds, from, until);
 
     const struct event *late =
         history_last(h, EVENT_LOOP_LATE, node, history_from(h, until + TOLERANCE_STAMP_SKEW_US));

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/check_sent.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/check_sent_parts.h"
 #include "cluster/judge/check/invariant/client_facts.h"
@@ -260,11 +261,11 @@ static void find_end(struct session *s)
 
     s->end = end != NULL ? (size_t)(end - h->events) : h->events_n;
     s->end_us = end != NULL ? end->at.us : h->end_us - client_facts_skew_us(h);
-    for (HISTORY_OUTAGES(i, h, s->served->at.us, s->end_us)) {
-        if (proc_id_eq(h->outages[i].proc, side) && !history_silences(&h->outages[i]) &&
-            h->outages[i].until > s->served->at.us) {
-            s->end_us = min(s->end_us, h->outages[i].logged);
-        }
+
+    const struct history_outage *death =
+        disturbance_first(h, proc_set_of(side), DISTURBANCE_ENDED, s->served->at.us, s->end_us);
+    if (death != NULL) {
+        s->end_us = min(s->end_us, death->logged);
     }
 }
 

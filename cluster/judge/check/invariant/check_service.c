@@ -9,6 +9,9 @@
 #include "cluster/judge/check/invariant/acts.h"
 #include "cluster/judge/check/invariant/service.h"
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
+
+#include <stdlib.h>
 
 /* A phone may have begun to ring just as it dialled, and a gateway that goes home takes no call. */
 static void judge_refusal(struct service_judge *s, const struct event *e)
@@ -20,21 +23,45 @@ static void judge_refusal(struct service_judge *s, const struct event *e)
     if (e->reason != REASON_FULL && (e->reason != REASON_BUSY || !may_be_busy)) {
         service_fail(s, SERVICE_CALLS, e, "a call should begin, but was refused (%s)",
                      reason_text(e->reason));
+    } else {
+        s->cases.judged++;
     }
 }
 
-static void judge_event(struct service_judge *s, const struct calm_period *p, const struct event *e)
+/* What keeps the act or change `e` from showing its effect. */
+static enum excuse effect_excuse(const struct service_judge *s, const struct event *e)
+{
+    const int64_t at = e->at.us;
+    const struct calm_period *p = calm_during(&s->calm, at, at + 1);
+    if (p == NULL) {
+        return calm_excuse(&s->calm, at, at + 1);
+    }
+    if (sip_history_in_call(s->h, e->call) || sip_history_is(s->h, e->device)) {
+        return EXCUSE_OUTSIDER;
+    }
+    return calm_serves(&s->calm, p, e->device, at, at + TOLERANCE_KEY_US) ? EXCUSE_NONE
+                                                                          : EXCUSE_MOVED;
+}
+
+/* One event can be two cases: a change that needs a cause, and a cause that needs an effect. */
+static void judge_event(struct service_judge *s, const struct event *e)
 {
     const struct history *h = s->h;
+    const enum acts_change change = acts_change_of(h, e);
     const bool refused = e->kind == EVENT_KEY_REFUSED && event_key_refused_key(e) == KEY_DIAL;
-    const bool changes = e->kind == EVENT_DEVICE_LOST || acts_change_of(h, e) != ACTS_NO_CHANGE;
-    if ((!changes && !refused && !acts_is_act(e)) || !history_covers_call(h, e->call, e->at.us)) {
+    const bool lost = e->kind == EVENT_DEVICE_LOST && history_kind(h, e->proc) == PROC_FLEET;
+    const bool needs_cause = lost || change != ACTS_NO_CHANGE;
+    const bool needs_effect = refused || acts_is_act(e) || (needs_cause && dial_begins(h, e)) ||
+                              change == ACTS_TALKS || change == ACTS_MUTES;
+    if ((!needs_cause && !needs_effect) || history_is_trimmed(h, e->at.us) ||
+        !history_covers_call(h, e->call, e->at.us)) {
         return;
     }
 
-    service_causes_judge(s, e);
-    if (sip_history_in_call(h, e->call) ||
-        !calm_serves(&s->calm, p, e->device, e->at.us, e->at.us + TOLERANCE_KEY_US)) {
+    if (needs_cause && !service_skip(s, calm_excuse(&s->calm, e->at.us, e->at.us + 1))) {
+        service_causes_judge(s, e);
+    }
+    if (!needs_effect || service_skip(s, effect_excuse(s, e))) {
         return;
     }
 
@@ -54,17 +81,14 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
     struct service_judge s = {.h = h, .margin_us = 2 * history_clock_margin_us(h)};
     calm_find(h, &s.calm);
     forwards_find(h, &s.forwards);
-    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        s.media_dropped = s.media_dropped || e->kind == EVENT_MEDIA_DROPPED;
-    }
+    s.redialled = memory_new(h->events_n + 1, sizeof s.redialled[0]);
 
-    for (const struct calm_period *p = s.calm.periods; p < s.calm.periods + s.calm.n; p++) {
-        const size_t end = history_from(h, p->until);
-        for (size_t i = history_from(h, p->from); i < end; i++) {
-            judge_event(&s, p, &h->events[i]);
-        }
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        judge_event(&s, e);
     }
     service_desktops_judge(&s);
+
+    free(s.redialled);
     forwards_free(&s.forwards);
     calm_free(&s.calm);
 
@@ -74,6 +98,7 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
         bad += s.bad[c];
     }
     const enum verdict verdict = check_verdict(ret, good, bad);
+    cases_add(&ret->cases, &s.cases);
     ret->example = s.example;
 
     if (bad > 0) {

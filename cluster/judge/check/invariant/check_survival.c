@@ -3,6 +3,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -97,18 +98,12 @@ static bool ended_in_a_talk(const struct history *h, const struct history_leg *l
 }
 
 /* A gateway that loses its power takes its calls with it, and a fleet that wakes does at once all
- * that was due. */
-static bool had_fleet_failed(const struct history *h, int64_t at)
+ * that was due. A fleet runs on through a fault of its network. */
+static enum excuse fleet_disturbed(const struct history *h, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at - TOLERANCE_SETUP_DROP_US, at)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool runs_on =
-            fault_has_parts(o->fault) || o->fault == FAULT_UNPLUG || o->fault == FAULT_CLOCK;
-        if (history_kind(h, o->proc) == PROC_FLEET && !runs_on) {
-            return true;
-        }
-    }
-    return false;
+    const uint32_t network = DISTURBANCE_CUT | DISTURBANCE_SLOW_LINK | DISTURBANCE_UNPLUGGED;
+    return disturbance_in(h, design_kind(h->topology, PROC_FLEET), DISTURBANCE_HINDERS & ~network,
+                          at - TOLERANCE_SETUP_DROP_US, at);
 }
 
 static bool ended_with_its_node(const struct history *h, const struct history_leg *leg)
@@ -128,12 +123,12 @@ static void judge_leg(const struct history *h, const struct history_leg *leg, st
         return;
     }
 
-    if (had_fleet_failed(h, leg->end_us)) {
-        cases_excuse(cases, 1, "the fleet or a gateway had a fault");
-    } else if (!ended_in_a_talk(h, leg)) {
+    if (cases_skip(cases, fleet_disturbed(h, leg->end_us)) || !ended_in_a_talk(h, leg)) {
         return;
-    } else if (leg->reason == REASON_DROPPED_IN_SETUP && has_unlogged_keys(h, leg)) {
-        cases_excuse(cases, 1, "a desktop that logs no keys may have begun a transfer");
+    }
+
+    if (leg->reason == REASON_DROPPED_IN_SETUP && has_unlogged_keys(h, leg)) {
+        (void)cases_skip(cases, EXCUSE_UNLOGGED); /* a desktop may have begun a transfer */
     } else if (dropped && (t->dropped++ == 0 || leg->end_us < t->first_dropped->end_us)) {
         t->first_dropped = leg;
     } else if (!dropped && t->coinciding++ == 0) {
@@ -145,9 +140,17 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
 {
     struct tally t = {0};
     for (const struct history_leg *leg = h->legs; leg < h->legs + h->legs_n; leg++) {
-        if (leg->answer_us != 0 && history_covers_leg(h, leg) &&
-            !history_is_srst_call(h, leg->call) && !sip_history_in_call(h, leg->call) &&
-            expected_service_is_promised(h, leg->answer_us)) {
+        if (leg->answer_us == 0 || !history_covers_leg(h, leg) ||
+            history_is_srst_call(h, leg->call)) {
+            continue;
+        }
+
+        /* Of the legs that cannot be judged, only those that lost their node are cases. */
+        if (sip_history_in_call(h, leg->call)) {
+            cases_excuse(&ret->cases, leg->preserved, cases_reason(EXCUSE_OUTSIDER));
+        } else if (!expected_service_is_promised(h, leg->answer_us)) {
+            cases_excuse(&ret->cases, leg->preserved, cases_reason(EXCUSE_UNLOGGED));
+        } else {
             judge_leg(h, leg, &t, &ret->cases);
         }
     }

@@ -34,6 +34,7 @@ check_judge check_call_1;
  * from the gaps. */
 struct check_gaps {
     uint64_t judged, bad; /* `judged` includes the legs whose silence has a reason */
+    uint64_t starved;     /* legs with a gap while their fleet dropped media */
     struct cases cases;
     int64_t longest_us;
     const struct history_leg *worst; /* NULL: there was no gap at all */

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/service.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/acts.h"
@@ -16,6 +17,11 @@ void service_fail(struct service_judge *s, enum service_case which, const struct
     va_start(args, format);
     check_vexpect(&s->example, check_example_of(e), format, args);
     va_end(args);
+}
+
+bool service_skip(struct service_judge *s, enum excuse why)
+{
+    return cases_skip(&s->cases, why);
 }
 
 struct key_index_row service_events_of(const struct history *h, struct device_id device,
@@ -57,31 +63,49 @@ bool service_is_simulated(const struct history *h, struct device_id device, int6
     return true;
 }
 
-/* Whether nothing has befallen the party, its fleet or its node since its call began. */
-static bool was_spared(const struct calm *calm, const struct calm_period *p, const struct event *e,
-                       int64_t begin, int64_t until)
+/* What has befallen the party of `e`, its fleet or its node since its call began. A call that is
+ * older than the calm period needs healthy servers: for example, if sub1 hung during the talk, its
+ * phone may have missed that the other party was put on hold. */
+static enum excuse party_excuse(const struct calm *calm, const struct calm_period *p,
+                                const struct event *e, int64_t begin, int64_t until)
 {
     const struct history *h = calm->h;
     if (!calm_serves(calm, p, e->device, begin, until)) {
-        return false;
+        return EXCUSE_MOVED;
+    }
+    if (!service_is_simulated(h, e->device, begin, until)) {
+        return EXCUSE_OUTSIDER;
     }
     if (begin >= p->from) {
-        return true;
+        return EXCUSE_NONE;
     }
 
     const struct proc_id server = history_server(h, e->device, begin);
-    return e->kind != EVENT_CALL_PRESERVED && proc_id_some(server) &&
-           history_healthy(h, e->proc, begin, until) && history_healthy(h, server, begin, until) &&
-           history_healthy(h, call_id_owner(e->call), begin, until);
+    if (e->kind == EVENT_CALL_PRESERVED || !proc_id_some(server)) {
+        return EXCUSE_MOVED;
+    }
+
+    const uint64_t procs =
+        proc_set_of(e->proc) | proc_set_of(server) | proc_set_of(call_id_owner(e->call));
+    return disturbance_in(h, procs, DISTURBANCE_ANY, begin - h->topology->timers.live_bound.us,
+                          until);
 }
 
-bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t until)
+enum excuse service_call_excuse(const struct calm *calm, struct call_id call, int64_t until)
 {
     const struct history *h = calm->h;
     const struct calm_period *p = calm_during(calm, until - 2 * TOLERANCE_KEY_US, until);
-    if (p == NULL || !p->acts || !proc_set_has(p->nodes, call_id_owner(call)) ||
-        sip_history_in_call(h, call)) {
-        return false;
+    if (p == NULL) {
+        return calm_excuse(calm, until - 2 * TOLERANCE_KEY_US, until);
+    }
+    if (!p->acts) {
+        return EXCUSE_UNLOGGED;
+    }
+    if (!proc_set_has(p->nodes, call_id_owner(call))) {
+        return EXCUSE_DOWN;
+    }
+    if (sip_history_in_call(h, call)) {
+        return EXCUSE_OUTSIDER;
     }
 
     const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
@@ -98,11 +122,20 @@ bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t u
         if (begin == 0) {
             begin = e->at.us - TOLERANCE_KEY_US;
         }
-        if (!was_spared(calm, p, e, begin, until) ||
-            !service_is_simulated(h, e->device, begin, until)) {
-            return false;
+        const enum excuse excuse = party_excuse(calm, p, e, begin, until);
+        if (excuse != EXCUSE_NONE) {
+            return excuse;
         }
         dialled = dialled || change == ACTS_DIALS;
     }
-    return dialled;
+    return dialled ? EXCUSE_NONE : EXCUSE_UNLOGGED;
+}
+
+enum excuse service_media_excuse(const struct calm *calm, struct call_id call, int64_t until)
+{
+    const enum excuse excuse = service_call_excuse(calm, call, until);
+    if (excuse != EXCUSE_NONE) {
+        return excuse;
+    }
+    return disturbance_of_call_media(calm->h, call, until);
 }

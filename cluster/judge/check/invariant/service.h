@@ -13,7 +13,8 @@ struct service_judge {
     struct calm calm;
     struct forwards forwards;
     int64_t margin_us;  /* by which the clocks of two processes may differ */
-    bool media_dropped; /* by a fleet that was overloaded */
+    bool *redialled;    /* by index of an event CALLER_KEPT: it has explained its dial */
+    struct cases cases; /* the excused ones, and the judged ones that `good` leaves out */
     uint64_t good[SERVICE_CASES], bad[SERVICE_CASES];
     struct check_example example;
 };
@@ -23,6 +24,8 @@ __attribute__((format(printf, 4, 5))) void service_fail(struct service_judge *s,
                                                         enum service_case which,
                                                         const struct event *e, const char *format,
                                                         ...);
+/* Count the case as excused, and return true; EXCUSE_NONE only returns false. */
+bool service_skip(struct service_judge *s, enum excuse why);
 
 /* The events of a device in from..until. The row may hold those of other devices too. */
 struct key_index_row service_events_of(const struct history *h, struct device_id device,
@@ -32,10 +35,11 @@ bool service_is_release(const struct event *e);
 /* Whether only a simulated person worked the device in from..until: no operator or CTI client. */
 bool service_is_simulated(const struct history *h, struct device_id device, int64_t from,
                           int64_t until);
-/* Whether the call is one among simulated people whose acts are all logged, no fault has touched
- * them since it began, and it is calm up to `until`. No operator, CTI client or SIP device has a
- * part in it. */
-bool service_is_own_call(const struct calm *calm, struct call_id call, int64_t until);
+/* What disturbed the call up to `until`. It is EXCUSE_NONE for a call among simulated people whose
+ * acts are all logged, whom no fault has touched since it began, and which is calm at `until`. */
+enum excuse service_call_excuse(const struct calm *calm, struct call_id call, int64_t until);
+/* The same, or else that the fleet dropped media while the call was up. */
+enum excuse service_media_excuse(const struct calm *calm, struct call_id call, int64_t until);
 
 /* Nothing happens to a person unless a person caused it. */
 void service_causes_judge(struct service_judge *s, const struct event *e);

@@ -27,46 +27,60 @@ static bool may_queue_be_full(const struct history *h, int64_t at)
     return callers >= QUEUE_FULL_MIN;
 }
 
-/* AGT-3 judges how long the caller waits. */
-static enum verdict reach_agent(const struct calm *calm, const struct event *e,
+/* Why the call that `e` dialled did not have to reach an agent. AGT-3 judges how long it waits. */
+static enum excuse queue_excuse(const struct calm *calm, const struct event *e,
                                 const struct dial *d, const struct topology_dialled *number)
 {
-    const struct calm_period *p = calm_during(calm, e->at.us, d->waited_until);
-    if (p == NULL || !calm_has_pair(calm, p, number->pair) ||
-        !calm_serves(calm, p, e->device, e->at.us, d->waited_until)) {
-        return VERDICT_INCONCLUSIVE;
+    const enum excuse excuse = calm_excuse_device(calm, e->device, e->at.us, d->waited_until);
+    if (excuse != EXCUSE_NONE) {
+        return excuse;
+    }
+    if (!calm_has_pair(calm, calm_during(calm, e->at.us, d->waited_until), number->pair)) {
+        return EXCUSE_DOWN;
+    }
+    if (d->ring != NULL) {
+        return EXCUSE_NONE;
     }
 
-    if (d->ring != NULL) {
-        struct agent_info agent;
-        const bool rang = topology_agent_by_device(calm->h->topology, d->ring->device, &agent);
-        return rang && agent.skill == number->skill ? VERDICT_PASS : VERDICT_FAIL;
+    if (d->end == NULL) {
+        return EXCUSE_RUN_ENDED;
     }
-    if (d->end == NULL || gave_up(d) || may_queue_be_full(calm->h, d->end->at.us)) {
-        return VERDICT_INCONCLUSIVE;
+    if (gave_up(d) || may_queue_be_full(calm->h, d->end->at.us)) {
+        return EXCUSE_CROSSED;
     }
 
     /* A gateway that fails ends its calls at the very moment at which the calm ends. */
-    const int64_t after = d->end->at.us + TOLERANCE_TRANSIT_US;
-    return calm_during(calm, e->at.us, after) != NULL ? VERDICT_FAIL : VERDICT_INCONCLUSIVE;
+    return calm_excuse(calm, e->at.us, d->end->at.us + TOLERANCE_TRANSIT_US);
 }
 
-static enum verdict reach_phone(const struct calm *calm, const struct event *e,
-                                const struct dial *d, struct device_id phone)
+/* Why it did not have to ring at `phone`. */
+static enum excuse ring_excuse(const struct calm *calm, const struct event *e, const struct dial *d,
+                               struct device_id phone)
 {
     if (d->ring != NULL) {
-        return device_id_eq(d->ring->device, phone) ? VERDICT_PASS : VERDICT_FAIL;
+        return EXCUSE_NONE;
     }
 
     const int64_t due = e->at.us + TOLERANCE_KEY_US;
-    const struct calm_period *p = calm_during(calm, e->at.us, due);
-    if (p == NULL || !calm_serves(calm, p, phone, e->at.us, due)) {
-        return VERDICT_INCONCLUSIVE;
+    const enum excuse excuse = calm_excuse_device(calm, phone, e->at.us, due);
+    if (excuse != EXCUSE_NONE) {
+        return excuse;
     }
 
     const bool left = d->end != NULL && d->end->at.us < due && gave_up(d);
     const bool busy = history_had_leg(calm->h, phone, e->at.us - TOLERANCE_KEY_US, due);
-    return left || busy ? VERDICT_INCONCLUSIVE : VERDICT_FAIL;
+    return left || busy ? EXCUSE_CROSSED : EXCUSE_NONE;
+}
+
+/* `number` is that of a route point, or NULL if the target is a phone. */
+static bool has_arrived(const struct topology *t, const struct dial *d, struct device_id target,
+                        const struct topology_dialled *number)
+{
+    struct agent_info agent;
+    if (d->ring == NULL || number == NULL) {
+        return d->ring != NULL && device_id_eq(d->ring->device, target);
+    }
+    return topology_agent_by_device(t, d->ring->device, &agent) && agent.skill == number->skill;
 }
 
 static void report(struct service_judge *s, const struct event *e, const struct dial *d,
@@ -101,7 +115,7 @@ static void judge_number(struct service_judge *s, const struct event *dialled,
         history_leg(s->h, dialled->device, dialled->call, dialled->at.us);
     if (caller != NULL && !caller->incoming && caller->from[0] != '\0' &&
         strcmp(ring->text, caller->from) != 0 &&
-        service_is_own_call(&s->calm, dialled->call, ring->at.us)) {
+        service_call_excuse(&s->calm, dialled->call, ring->at.us) == EXCUSE_NONE) {
         service_fail(s, SERVICE_ACTS, ring,
                      "a ringing phone should show the caller %s, but showed \"%s\"", caller->from,
                      ring->text);
@@ -113,9 +127,8 @@ void service_arrival_judge(struct service_judge *s, const struct event *e, bool 
     const struct calm *calm = &s->calm;
     const struct topology *t = s->h->topology;
     const int64_t at = e->at.us;
-    const struct calm_period *p = calm_during(calm, at, at);
     const struct forwards_target target = forwards_follow(&s->forwards, e->text, at);
-    if (p == NULL || !calm_serves(calm, p, target.device, at, at)) {
+    if (service_skip(s, calm_excuse_device(calm, target.device, at, at))) {
         return;
     }
 
@@ -123,16 +136,22 @@ void service_arrival_judge(struct service_judge *s, const struct event *e, bool 
     const struct dial d = dial_follow(s->h, e);
     struct device_info info;
     if (d.hops > target.hops || !topology_device_place(t, target.device, &info)) {
+        (void)service_skip(s, EXCUSE_UNLOGGED);
         return;
     }
 
-    const enum verdict verdict = info.kind == DEVICE_KIND_ROUTE_POINT
-                                     ? reach_agent(calm, e, &d, &t->dialled[info.index])
-                                     : reach_phone(calm, e, &d, target.device);
-    if (verdict == VERDICT_FAIL && !overtaken) {
-        report(s, e, &d, target.device);
-    } else if (verdict == VERDICT_PASS) {
+    const struct topology_dialled *number =
+        info.kind == DEVICE_KIND_ROUTE_POINT ? &t->dialled[info.index] : NULL;
+    const enum excuse excuse = number != NULL ? queue_excuse(calm, e, &d, number)
+                                              : ring_excuse(calm, e, &d, target.device);
+    if (excuse != EXCUSE_NONE) {
+        (void)service_skip(s, excuse);
+    } else if (has_arrived(t, &d, target.device, number)) {
         s->good[SERVICE_CALLS]++;
+    } else if (overtaken) {
+        (void)service_skip(s, EXCUSE_CROSSED);
+    } else {
+        report(s, e, &d, target.device);
     }
 
     if (d.ring != NULL && e->kind == EVENT_CALL_BEGIN) {

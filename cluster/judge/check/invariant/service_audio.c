@@ -2,6 +2,7 @@
  * gaps of a stream, but not whether there is one, or how much of it arrives. */
 #include "cluster/judge/check/invariant/service.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/acts.h"
 #include "cluster/judge/check/invariant/judges.h"
@@ -59,12 +60,28 @@ static bool has_received(const struct history *h, const struct history_leg *leg)
     return false;
 }
 
+/* Why the leg's count of datagrams says nothing about the talk that began at `at`. The fleet counts
+ * a stream when it ends, unless the leg moves to another call. */
+static enum excuse count_excuse(const struct service_judge *s, const struct history_leg *leg,
+                                int64_t at)
+{
+    if (leg == NULL || leg->open) {
+        return EXCUSE_RUN_ENDED;
+    }
+    if (call_id_some(leg->moved_from) || leg->end_us < at + check_call_pause_max(s->h)) {
+        return EXCUSE_CROSSED;
+    }
+
+    const enum excuse excuse = calm_excuse(&s->calm, at, leg->end_us);
+    return excuse != EXCUSE_NONE ? excuse : disturbance_of_media(s->h, leg->begin_us, leg->end_us);
+}
+
 static void judge_start(struct service_judge *s, const struct event *connected)
 {
     const struct history *h = s->h;
     const int64_t at = connected->at.us;
     const struct start start = look_at_start(h, connected);
-    if (start.released) {
+    if (service_skip(s, start.released ? EXCUSE_CROSSED : EXCUSE_NONE)) {
         return;
     }
     if (!device_id_some(start.peer)) {
@@ -73,18 +90,15 @@ static void judge_start(struct service_judge *s, const struct event *connected)
         return;
     }
 
-    /* The fleet counts a stream when it ends, unless the leg moves to another call. */
     const struct history_leg *leg = history_leg(h, connected->device, connected->call, at);
-    if (leg == NULL || leg->open || call_id_some(leg->moved_from) || s->media_dropped ||
-        leg->end_us < at + check_call_pause_max(h) ||
-        calm_during(&s->calm, at, leg->end_us) == NULL) {
+    if (service_skip(s, count_excuse(s, leg, at))) {
         return;
     }
 
     /* A script can hold or transfer a call before the first datagram is due. */
     if (has_received(h, leg)) {
         s->good[SERVICE_AUDIO]++;
-    } else if (!start.muted) {
+    } else if (!service_skip(s, start.muted ? EXCUSE_CROSSED : EXCUSE_NONE)) {
         service_fail(s, SERVICE_AUDIO, connected, "a connected leg should get audio, but got none");
     }
 }
@@ -145,8 +159,11 @@ static void judge_streams(struct service_judge *s, const struct event *end)
     const struct history *h = s->h;
     const int64_t until = end->at.us + TOLERANCE_TRANSIT_US;
     const struct streams all = streams_until(h, end);
-    if (all.open != 0 || s->media_dropped || calm_during(&s->calm, all.begin_us, until) == NULL ||
-        !service_is_own_call(&s->calm, end->call, until)) {
+    if (all.open != 0) {
+        return; /* the streams of a conference are one case, at the end of the last */
+    }
+    if (service_skip(s, calm_excuse(&s->calm, all.begin_us, until)) ||
+        service_skip(s, service_media_excuse(&s->calm, end->call, until))) {
         return;
     }
 
@@ -159,6 +176,8 @@ static void judge_streams(struct service_judge *s, const struct event *end)
     if (all.received < least) {
         service_fail(s, SERVICE_AUDIO, end, "a leg should get about %lld datagrams, but got %lld",
                      (long long)(all.total_us / interval_us), (long long)all.received);
+    } else {
+        s->cases.judged++;
     }
 }
 

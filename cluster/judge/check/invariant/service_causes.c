@@ -5,7 +5,9 @@
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/acts.h"
 #include "node/base/event_values.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/timeouts.h"
 
 static bool explains(const struct event *act, const struct event *e, enum acts_change change)
 {
@@ -150,31 +152,48 @@ static bool may_end_unanswered(const struct service_judge *s, const struct event
 }
 
 /* A CVP server dials again for a caller whose call was not routed, until that caller gives up. It
- * pauses between its tries, and a node's refusal leaves no event. */
-static bool has_kept_caller(const struct service_judge *s, const struct event *dial)
+ * pauses between its tries, and a node's refusal leaves no event. Each kept caller explains one
+ * dial, so take the one who gives up first, and leave the others for later dials. */
+static bool take_kept_caller(struct service_judge *s, const struct event *dial)
 {
     const struct history *h = s->h;
-    const int64_t from = dial->at.us - h->topology->timers.live_bound.us;
-    const struct key_index_row row = service_events_of(h, dial->device, from, dial->at.us);
+    const int64_t bound_us = h->topology->timers.live_bound.us;
+    const struct key_index_row row =
+        service_events_of(h, dial->device, dial->at.us - bound_us, dial->at.us);
+    int64_t first_leaves = HISTORY_FOREVER;
+    uint32_t first = 0;
 
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_CALLER_KEPT && device_id_eq(e->device, dial->device) &&
-            dial->at.us - e->at.us - TOLERANCE_KEY_US <= event_caller_kept_patience(e)) {
-            return true;
+    for (uint32_t i = 0; i < row.n; i++) {
+        const struct event *e = &h->events[row.at[i]];
+        if (e->kind != EVENT_CALLER_KEPT || !device_id_eq(e->device, dial->device) ||
+            s->redialled[row.at[i]]) {
+            continue;
+        }
+
+        const int64_t leaves = e->at.us +
+                               min(event_caller_kept_patience(e), bound_us - TOLERANCE_KEY_US) +
+                               TOLERANCE_KEY_US;
+        if (dial->at.us <= leaves && leaves < first_leaves) {
+            first_leaves = leaves;
+            first = row.at[i];
         }
     }
-    return false;
+
+    if (first_leaves == HISTORY_FOREVER) {
+        return false;
+    }
+    s->redialled[first] = true;
+    return true;
 }
 
-static bool has_cause(const struct service_judge *s, const struct event *e, enum acts_change change)
+static bool has_cause(struct service_judge *s, const struct event *e, enum acts_change change)
 {
     if (change == ACTS_RINGS) {
         const struct wait w = wait_at(s, e);
         return w.waits && !device_id_some(w.ringing);
     }
     if (change == ACTS_DIALS) {
-        return has_act(s, e, change) || has_kept_caller(s, e);
+        return has_act(s, e, change) || take_kept_caller(s, e);
     }
     return has_act(s, e, change) || (change == ACTS_ENDS && may_end_unanswered(s, e));
 }
@@ -182,17 +201,29 @@ static bool has_cause(const struct service_judge *s, const struct event *e, enum
 /* -- A device that loses its node. -- */
 
 /* A device may learn of an earlier fault only at a keepalive, unless it has registered since. */
-static void judge_loss(struct service_judge *s, const struct event *e)
+static enum excuse loss_excuse(const struct service_judge *s, const struct event *e)
 {
-    const struct history *h = s->h;
-    const struct topology_timers *t = &h->topology->timers;
     const int64_t at = e->at.us;
     const struct calm_period *p = calm_during(&s->calm, at, at + TOLERANCE_TRANSIT_US);
-    const struct history_move *last = history_last_move(h, e->device, at - 1);
-    if (p == NULL || !p->acts || last == NULL || !proc_set_has(p->nodes, e->peer)) {
-        return;
+    const struct history_move *last = history_last_move(s->h, e->device, at - 1);
+    if (p == NULL) {
+        return calm_excuse(&s->calm, at, at + TOLERANCE_TRANSIT_US);
     }
-    if (last->at < p->from && at - p->from < t->phone_keepalive.us * (t->phone_misses + 1)) {
+    if (!p->acts || last == NULL) {
+        return EXCUSE_UNLOGGED;
+    }
+    if (!proc_set_has(p->nodes, e->peer)) {
+        return EXCUSE_DOWN;
+    }
+
+    const bool may_learn_late =
+        last->at < p->from && at - p->from < timeouts_phone_expiry_us(&s->h->topology->timers);
+    return may_learn_late ? EXCUSE_RECOVERING : EXCUSE_NONE;
+}
+
+static void judge_loss(struct service_judge *s, const struct event *e)
+{
+    if (service_skip(s, loss_excuse(s, e))) {
         return;
     }
 
@@ -201,12 +232,12 @@ static void judge_loss(struct service_judge *s, const struct event *e)
         return;
     }
     service_fail(s, SERVICE_CHANGES, e, "a device should stay with %s, but lost it (%s)",
-                 topology_name(h->topology, e->peer), reason_text(e->reason));
+                 topology_name(s->h->topology, e->peer), reason_text(e->reason));
 }
 
 void service_causes_judge(struct service_judge *s, const struct event *e)
 {
-    if (e->kind == EVENT_DEVICE_LOST && history_kind(s->h, e->proc) == PROC_FLEET) {
+    if (e->kind == EVENT_DEVICE_LOST) {
         judge_loss(s, e);
         return;
     }
@@ -214,8 +245,7 @@ void service_causes_judge(struct service_judge *s, const struct event *e)
     /* Without its datagrams, a party takes the other for gone. */
     const enum acts_change change = acts_change_of(s->h, e);
     const int64_t until = e->at.us + s->margin_us + TOLERANCE_TRANSIT_US;
-    if (change == ACTS_NO_CHANGE || s->media_dropped ||
-        !service_is_own_call(&s->calm, e->call, until)) {
+    if (service_skip(s, service_media_excuse(&s->calm, e->call, until))) {
         return;
     }
 

@@ -17,7 +17,7 @@ struct desk {
     int64_t busy_us, idle_us; /* when the phone last got a call, and was last free of calls */
     int64_t released_us;      /* when a reservation last ended in READY; 0: not the last change */
     bool took_call;           /* it answered that call, and was logged in all the while */
-    bool foreign;             /* a SIP device has a part in that call */
+    bool with_sip;            /* a SIP device has a part in that call */
 };
 
 static bool has_state(uint32_t states, enum agent_state state)
@@ -31,18 +31,36 @@ static struct key_index_row events_near(const struct history *h, const struct ev
     return service_events_of(h, e->device, e->at.us - before_us, e->at.us + after_us);
 }
 
-/* Whether all that the desktop may show around `at` comes from a calm time of its PG pair. */
-static bool is_judged(const struct service_judge *s, const struct desk *d, int64_t at)
+/* All that the desktop may show around `at` must come from a calm time of its PG pair. That reaches
+ * back to the start of a call: for example, if the PG switched sides during a talk, the desktop may
+ * miss the wrap-up after it, however calm the hang-up was. */
+static enum excuse desktop_excuse(const struct service_judge *s, const struct desk *d, int64_t at)
 {
-    const bool recent = d->legs > 0 || d->idle_us > at - TOLERANCE_CALL_NEWS_US;
-    const int64_t from = min(recent ? d->busy_us : at, at - TOLERANCE_CALL_NEWS_US);
+    const bool had_call = d->legs > 0 || d->idle_us > at - TOLERANCE_CALL_NEWS_US;
+    const int64_t from = min(had_call ? d->busy_us : at, at - TOLERANCE_CALL_NEWS_US);
     const int64_t until = at + TOLERANCE_CALL_NEWS_US;
-    const struct calm_period *p = calm_during(&s->calm, from, until);
+    const enum excuse excuse = calm_excuse_device(&s->calm, d->agent->phone, from, until);
+    if (excuse != EXCUSE_NONE) {
+        return excuse;
+    }
 
-    return p != NULL && p->acts && history_covers(s->h, at) && !(recent && d->foreign) &&
-           calm_has_pair(&s->calm, p, d->agent->pair) &&
-           calm_serves(&s->calm, p, d->agent->phone, from, until) &&
-           service_is_simulated(s->h, d->agent->phone, from, until);
+    const struct calm_period *p = calm_during(&s->calm, from, until);
+    if (!p->acts) {
+        return EXCUSE_UNLOGGED;
+    }
+    if (!calm_has_pair(&s->calm, p, d->agent->pair)) {
+        return EXCUSE_DOWN;
+    }
+    if ((had_call && d->with_sip) || !service_is_simulated(s->h, d->agent->phone, from, until)) {
+        return EXCUSE_OUTSIDER;
+    }
+    return EXCUSE_NONE;
+}
+
+/* Whether the case at `at` is judged; if not, it is counted. */
+static bool is_judged(struct service_judge *s, const struct desk *d, int64_t at)
+{
+    return history_covers(s->h, at) && !service_skip(s, desktop_excuse(s, d, at));
 }
 
 static bool is_of_row(const struct history *h, const struct event *e,
@@ -145,7 +163,9 @@ static void judge_effect(struct service_judge *s, const struct desk *d, const st
 
     if (shown) {
         s->good[SERVICE_ACTS]++;
-    } else if (!crossed) {
+    } else if (crossed) {
+        (void)service_skip(s, EXCUSE_CROSSED);
+    } else {
         service_fail(s, SERVICE_ACTS, cause,
                      "a desktop should go from \"%s\" to \"%s\", but did not",
                      agent_state_text(d->shown),
@@ -153,6 +173,8 @@ static void judge_effect(struct service_judge *s, const struct desk *d, const st
     }
 }
 
+/* A request in a call takes effect only after it, and an agent who is logged out sees nothing. Only
+ * the end of the last leg of an answered call begins a wrap-up. */
 static void judge_effects(struct service_judge *s, const struct desk *d, const struct event *cause)
 {
     const bool asks = cause->kind == EVENT_AGENT_ASKED;
@@ -183,7 +205,7 @@ static void note(const struct history *h, struct desk *d, const struct event *e)
         d->shown = state;
     } else if ((change == ACTS_RINGS || change == ACTS_DIALS) && d->legs++ == 0) {
         d->busy_us = e->at.us;
-        d->foreign = false;
+        d->with_sip = false;
         d->took_call = false;
     } else if (change == ACTS_ENDS && d->legs > 0) {
         d->legs--;
@@ -193,7 +215,7 @@ static void note(const struct history *h, struct desk *d, const struct event *e)
     }
 
     d->took_call = d->took_call && d->shown != AGENT_STATE_LOGGED_OFF;
-    d->foreign = d->foreign || (change != ACTS_NO_CHANGE && sip_history_in_call(h, e->call));
+    d->with_sip = d->with_sip || (change != ACTS_NO_CHANGE && sip_history_in_call(h, e->call));
 }
 
 static void judge_agent(struct service_judge *s, const struct topology_agent *agent)

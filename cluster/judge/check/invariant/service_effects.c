@@ -67,16 +67,17 @@ static bool is_up(const struct history_leg *leg, int64_t at)
     return leg->begin_us <= at && (leg->open || leg->end_us >= at);
 }
 
-/* The leg at which the key was pressed, if its call had two parties, the other was in no second
- * call, and a node of the period controlled both. Else NULL. */
-static const struct history_leg *plain_leg(const struct service_judge *s,
-                                           const struct calm_period *p, const struct event *act)
+/* Find the leg at which the key was pressed. The table of acts holds for a call of two parties, if
+ * the other is in no second call, and a node of the period controls both. For example, a hold has
+ * no effect on a party that is itself consulting. */
+static enum excuse find_leg(const struct service_judge *s, const struct calm_period *p,
+                            const struct event *act, const struct history_leg **ret_leg)
 {
     const struct history *h = s->h;
     const int64_t at = act->at.us;
     const struct key_index_row row = key_index_of(&h->index.legs_by_call, act->call.v);
-    const struct history_leg *own = NULL;
     uint32_t parties = 0;
+    *ret_leg = NULL;
 
     for (uint32_t i = 0; i < row.n; i++) {
         const struct history_leg *leg = &h->legs[row.at[i]];
@@ -86,27 +87,30 @@ static const struct history_leg *plain_leg(const struct service_judge *s,
         }
 
         /* A desktop has no control of a call that its PG side did not see begin. */
-        const bool is_old = leg->begin_us < p->from;
-        if ((is_old && (leg->preserved || leg->open || proc_id_some(act->peer))) ||
-            !calm_serves(&s->calm, p, leg->device, at, at + TOLERANCE_KEY_US)) {
-            return NULL;
+        const bool at_desktop = proc_id_some(act->peer);
+        if (leg->begin_us < p->from && (leg->preserved || leg->open || at_desktop)) {
+            return EXCUSE_RECOVERING;
+        }
+        if (!calm_serves(&s->calm, p, leg->device, at, at + TOLERANCE_KEY_US)) {
+            return EXCUSE_MOVED;
         }
 
         parties++;
         const int64_t since = max(at - TOLERANCE_KEY_US, leg->begin_us + 1);
         if (device_id_eq(leg->device, act->device)) {
-            own = leg;
+            *ret_leg = leg;
         } else if (consultation_leg(h, leg, since, at + TOLERANCE_KEY_US) != NULL) {
-            return NULL;
+            return EXCUSE_CROSSED;
         }
     }
-    return parties == 2 ? own : NULL;
+    return parties == 2 && *ret_leg != NULL ? EXCUSE_NONE : EXCUSE_CROSSED;
 }
 
 /* A completion needs a consultation that was answered, and that neither of its parties has left.
- * Every other key needs that there is none. */
-static bool fits(const struct history *h, const struct event *act, const struct history_leg *leg,
-                 enum leg state)
+ * Every other key needs that there is none. For example, if the third party has just hung up, the
+ * key that completes the transfer does nothing. */
+static bool key_can_work(const struct history *h, const struct event *act,
+                         const struct history_leg *leg, enum leg state)
 {
     const int64_t at = act->at.us;
     const enum key key = event_key(act);
@@ -137,14 +141,19 @@ static void judge_effects(struct service_judge *s, const struct event *act, cons
                           bool overtaken)
 {
     const struct acts_row *row = acts_of_key(event_key(act));
-    const bool own_call = service_is_own_call(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US);
-    const struct acts_effects *due = own_call ? &row->must : &row->old;
+    const enum excuse excuse =
+        service_call_excuse(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US);
+    const struct acts_effects *due = excuse == EXCUSE_NONE ? &row->must : &row->old;
     const uint32_t own = due->own & ~a->seen.own;
     const uint32_t other = due->other & ~a->seen.other;
 
-    if ((own | other) == 0) {
-        s->good[SERVICE_ACTS] += (due->own | due->other) != 0;
-    } else if (!overtaken) {
+    if ((due->own | due->other) == 0) {
+        (void)service_skip(s, excuse);
+    } else if ((own | other) == 0) {
+        s->good[SERVICE_ACTS]++;
+    } else if (overtaken) {
+        (void)service_skip(s, EXCUSE_CROSSED);
+    } else {
         service_fail(s, SERVICE_ACTS, act, "after the act \"%s\", %s should %s, but did not",
                      row->name, own != 0 ? "the phone" : "the other party",
                      acts_change_text((enum acts_change)__builtin_ctz(own != 0 ? own : other)));
@@ -159,8 +168,12 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
     const struct history *h = s->h;
     const int64_t due = act->at.us + TOLERANCE_KEY_US;
     struct device_info info;
-    if (!p->acts || !topology_device_place(h->topology, act->device, &info) || info.trunk ||
-        !service_is_simulated(h, act->device, act->at.us, due)) {
+    if (!p->acts || !topology_device_place(h->topology, act->device, &info) || info.trunk) {
+        (void)service_skip(s, EXCUSE_UNLOGGED);
+        return;
+    }
+    if (!service_is_simulated(h, act->device, act->at.us, due)) {
+        (void)service_skip(s, EXCUSE_OUTSIDER);
         return;
     }
 
@@ -174,6 +187,7 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
         }
 
         if (leaves || e->kind == EVENT_KEY_REFUSED) {
+            (void)service_skip(s, EXCUSE_CROSSED);
             return;
         }
         if (acts_change_of(h, e) == ACTS_DIALS && strcmp(e->text, act->text) == 0) {
@@ -192,7 +206,7 @@ static void judge_consultation(struct service_judge *s, const struct event *act,
     const bool dials = (acts_of_key(event_key(act))->must.own & ACTS_BIT(ACTS_DIALS)) != 0;
     if (dials && !consult->incoming && consult->to[0] != '\0' &&
         strcmp(consult->to, act->text) != 0 &&
-        service_is_own_call(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US)) {
+        service_call_excuse(&s->calm, act->call, act->at.us + TOLERANCE_KEY_US) == EXCUSE_NONE) {
         service_fail(s, SERVICE_ACTS, act, "a consultation should go to %s, but went to %s",
                      act->text, consult->to);
     }
@@ -203,19 +217,26 @@ void service_effects_judge(struct service_judge *s, const struct event *act)
     const int64_t at = act->at.us;
     const int64_t due = at + TOLERANCE_KEY_US;
     const enum key key = event_key(act);
+    if (service_skip(s, calm_excuse(&s->calm, at, due))) {
+        return;
+    }
+
     const struct calm_period *p = calm_during(&s->calm, at, due);
-    if (p != NULL && key == KEY_DIAL) {
+    if (key == KEY_DIAL) {
         judge_dial(s, p, act);
         return;
     }
 
-    const struct history_leg *leg = p != NULL ? plain_leg(s, p, act) : NULL;
-    if (leg == NULL || !has_control(s, p, act)) {
+    const struct history_leg *leg = NULL;
+    if (service_skip(s, find_leg(s, p, act, &leg)) ||
+        service_skip(s, has_control(s, p, act) ? EXCUSE_NONE : EXCUSE_RECOVERING)) {
         return;
     }
+    ASSERT(leg != NULL);
 
     struct around a = look_around(s, act, due);
-    if (!fits(s->h, act, leg, a.state)) {
+    if (!key_can_work(s->h, act, leg, a.state)) {
+        (void)service_skip(s, EXCUSE_CROSSED);
         return;
     }
 

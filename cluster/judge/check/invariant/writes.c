@@ -12,8 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BEFORE_ALL  (-1) /* the call of an operation that is not recorded */
-#define CONTENT_LEN 128
+#define BEFORE_ALL    (-1) /* the call of an operation that is not recorded */
+#define CONTENT_LEN   128
+#define ANSWERS_SHOWN 4
 
 /* Either event may be NULL. */
 struct request {
@@ -270,6 +271,44 @@ static void describe_content(const struct key_history *k, uint64_t content, char
     }
 }
 
+/* The content of the write that `answered` confirms; 0 for a deletion. */
+static uint64_t written_by(const struct key_history *k, const struct event *answered)
+{
+    for (size_t i = 0; i < k->events_n; i++) {
+        const struct event *e = k->events[i];
+        if (e->kind == EVENT_WRITE_ASKED && event_request(e) == event_request(answered)) {
+            return (uint64_t)event_write_asked_content(e);
+        }
+    }
+    return (uint64_t)event_request(answered);
+}
+
+/* Append the answers about the key that came before `wrong`, the newest first. Any of them may be
+ * the false one: a node may have confirmed a write that it never committed, or answered an earlier
+ * read too soon. So the history convicts no node. */
+static void add_answers(const struct key_history *k, const struct event *wrong,
+                        char text[CHECK_OBSERVED_LEN])
+{
+    const struct event *e = wrong;
+    for (int n = 0; n < ANSWERS_SHOWN && e > k->h->events;) {
+        e--;
+        if (!is_answer(e) || e->reason != REASON_NONE || strcmp(e->text, wrong->text) != 0) {
+            continue;
+        }
+
+        const size_t used = strlen(text);
+        const char *node = topology_name(k->h->topology, e->peer);
+        const bool is_read = e->kind == EVENT_READ_ANSWERED;
+        char content[CONTENT_LEN];
+        describe_content(k, is_read ? (uint64_t)event_read_answered_content(e) : written_by(k, e),
+                         content);
+        snprintf(text + used, CHECK_OBSERVED_LEN - used, "%s at %+.3f s %s %s %s",
+                 n++ == 0 ? "; before that," : ",", seconds(k->h, e), node,
+                 is_read ? "found" : "confirmed",
+                 !is_read && written_by(k, e) == 0 ? "a deletion" : content);
+    }
+}
+
 static void blame_read(const struct key_history *k, const struct linear_op *read,
                        struct writes_findings *f)
 {
@@ -294,12 +333,12 @@ static void blame_read(const struct key_history *k, const struct linear_op *read
     }
 
     f->wrong = e;
-    f->node = e->peer;
     snprintf(f->violation, sizeof f->violation,
              "no order explains the answers about the %s %s: at %+.3f s a read through %s found "
              "%s, after it had held %s",
              workload_key_is_forward(e->text) ? "forward" : "setting", e->text, seconds(k->h, e),
              topology_name(k->h->topology, e->peer), found, known);
+    add_answers(k, e, f->violation);
 }
 
 static void judge_key(struct key_history *k, struct linear *search, struct writes_findings *f)
@@ -340,7 +379,6 @@ static void find_repetition(const struct history *h, struct writes_findings *f)
         const bool repeats = before != index && strcmp(all[i - 1]->text, all[i]->text) == 0;
         if (repeats && (f->wrong == NULL || all[i] < f->wrong)) {
             f->wrong = all[i];
-            f->node = all[i]->proc;
             snprintf(f->violation, sizeof f->violation,
                      "the write %s was applied twice: as entry %lld of the log, and as entry %lld",
                      all[i]->text, (long long)before, (long long)index);

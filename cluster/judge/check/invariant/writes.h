@@ -10,7 +10,6 @@ struct writes_findings {
     uint64_t acknowledged;
     uint64_t reads, unjudged;           /* of this part of the run; unjudged: LINEAR_BEYOND */
     const struct event *wrong;          /* the first violation; NULL: there is none */
-    struct proc_id node;                /* at which it showed */
     char violation[CHECK_OBSERVED_LEN]; /* in words */
 };
 

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/ledger/expect_parts.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -51,6 +52,11 @@ int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg 
     return works ? h->end_us : leg->end_us;
 }
 
+uint64_t expect_call_carriers(const struct history *h)
+{
+    return design_kind(h->topology, PROC_FLEET) | design_kind(h->topology, PROC_NODE);
+}
+
 bool expect_takes_callmanager(const struct history *h, const struct history_outage *o)
 {
     return !o->degraded && o->service != SERVICE_CTIMANAGER &&
@@ -93,19 +99,6 @@ static bool never_offered(enum reason reason)
     }
 }
 
-/* Whether the node's CallManager was dead at `at`; a hang does not count. */
-static bool is_dead(const struct history *h, struct proc_id node, int64_t at)
-{
-    for (HISTORY_OUTAGES(i, h, at, at)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool kills = expect_takes_callmanager(h, o) && !history_hangs(o);
-        if (kills && proc_id_eq(o->proc, node) && at < o->until) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether a node other than `owner` applied, within from..until, a registry entry that makes that
  * node the route point's owner. */
 static bool is_taken_over(const struct history *h, struct device_id point, struct proc_id owner,
@@ -126,14 +119,10 @@ static bool is_taken_over(const struct history *h, struct device_id point, struc
 static bool left_unnoticed(const struct history *h, struct proc_id owner,
                            const struct history_leg *leg, int64_t since_us)
 {
-    for (HISTORY_OUTAGES(i, h, since_us, since_us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, owner) && o->fault == FAULT_POWER &&
-            leg->end_us < o->from + expect_detection_us(h)) {
-            return leg->reason == REASON_ABANDONED;
-        }
-    }
-    return false;
+    const struct history_outage *off =
+        disturbance_first(h, proc_set_of(owner), DISTURBANCE_POWER, since_us, since_us);
+    return off != NULL && leg->end_us < off->from + expect_detection_us(h) &&
+           leg->reason == REASON_ABANDONED;
 }
 
 /* Whether the node that owned the route point was dead when the call began, and no other node took
@@ -143,9 +132,11 @@ static bool had_no_owner(const struct history *h, struct device_id point,
                          const struct history_leg *leg, int64_t since_us)
 {
     struct proc_id owner = history_owner(h, point, since_us);
-    bool dead = leg->reason == REASON_NO_CONTROLLER
-                    ? !history_up(h, owner, SERVICE_CALLMANAGER, since_us)
-                    : is_dead(h, owner, since_us);
+    uint32_t kinds = DISTURBANCE_CALLMANAGER_DEAD;
+    if (leg->reason == REASON_NO_CONTROLLER) {
+        kinds |= DISTURBANCE_SILENT;
+    }
+    const bool dead = disturbance_in(h, proc_set_of(owner), kinds, since_us, since_us);
 
     /* A new call to a route point without an owner is refused, but one that returns waits. */
     const bool missing = proc_id_some(owner) ? dead : since_us > leg->begin_us;
@@ -450,24 +441,12 @@ int64_t expect_detection_us(const struct history *h)
     return timeouts_jtapi_us(t) + TOLERANCE_EITHER_ORDER_US;
 }
 
-static bool is_side_of(const struct history *h, struct proc_id proc, uint32_t pair)
-{
-    const struct topology_proc *p = topology_proc_of(h->topology, proc);
-    return p != NULL && p->kind == PROC_PG && p->pair == pair;
-}
-
 /* Whether a side of the PG pair was unresponsive at `at` without having closed its connections: it
  * hung or lost power. An agent's desktop may have been connected to that side. */
 static bool side_silent(const struct history *h, uint32_t pair, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at, at)) {
-        const struct history_outage *o = &h->outages[i];
-        bool silent = !o->degraded && fault_row(o->fault)->notice == FAULT_NOTICE_SILENCE;
-        if (is_side_of(h, o->proc, pair) && silent && at < o->until) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, design_pair(h->topology, pair), DISTURBANCE_SILENT | DISTURBANCE_POWER,
+                          at, at);
 }
 
 static int64_t wrapup_over_us(const struct history *h, const struct expect_leg *what)
@@ -504,20 +483,12 @@ static bool wrapup_unwritten(const struct history *h, const struct expect_leg *w
  * TOLERANCE_COMMIT_RETRY_US. */
 static bool unsaved(const struct history *h, uint32_t pair, int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *disk = &h->outages[i];
-        if (!is_side_of(h, disk->proc, pair) ||
-            fault_row(disk->fault)->target != FAULT_TARGET_DISK) {
-            continue;
-        }
-
-        int64_t stored = history_plus(disk->until, TOLERANCE_COMMIT_RETRY_US);
-        for (HISTORY_OUTAGES(k, h, from, stored)) {
-            const struct history_outage *o = &h->outages[k];
-            const bool dies = !o->degraded && !history_hangs(o);
-            if (dies && proc_id_eq(o->proc, disk->proc) && o->from >= from) {
-                return true;
-            }
+    PROC_SET_EACH (side, design_pair(h->topology, pair)) {
+        const uint64_t self = proc_set_of(side);
+        const int64_t healed = disturbance_over_us(h, self, DISTURBANCE_DISK, from, until);
+        const int64_t stored = history_plus(healed, TOLERANCE_COMMIT_RETRY_US);
+        if (healed > from && disturbance_next(h, self, DISTURBANCE_ENDED, from, stored) != NULL) {
+            return true;
         }
     }
     return false;
@@ -572,15 +543,9 @@ static uint64_t without_whole(uint64_t set)
  * recovered yet. */
 static bool paused(const struct history *h, const struct expect_leg *what)
 {
-    for (HISTORY_OUTAGES(i, h, what->begin_us - expect_detection_us(h),
-                         what->end_us + expect_slack_us(h))) {
-        const struct history_outage *o = &h->outages[i];
-        if (history_hangs(o) && o->from <= what->end_us + expect_slack_us(h) &&
-            what->begin_us <= expect_faults_until(h, o)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_SILENT,
+                          what->begin_us - expect_detection_us(h),
+                          what->end_us + expect_slack_us(h));
 }
 
 /* The times at which a PG pair may have received the event of something that happened at `at`: `at`

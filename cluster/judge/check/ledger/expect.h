@@ -70,5 +70,7 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
 uint64_t expect_rows(const struct history *h, const struct expect_leg *what, uint64_t *ret_exact);
 /* Whether a fault on the way of the leg, or a switch of its pair, may have affected it. */
 bool expect_is_near_fault(const struct history *h, const struct expect_leg *what);
+/* The proc_set of the fleets and the nodes, whose messages make and end the legs. */
+uint64_t expect_call_carriers(const struct history *h);
 
 #endif

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/ledger/expect_parts.h"
 
+#include "cluster/judge/check/history/disturbance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -32,7 +33,7 @@ static bool touches(const struct history *h, const struct expect_leg *what,
     return o->beyond == 0 || history_kind(h, o->proc) == PROC_PG;
 }
 
-/* Whether an earlier entry of h->outages stands for the same fault: a fault that hits several
+/* Whether an earlier outage stands for the same fault: a fault that hits several
  * processes has one outage for each. */
 static bool is_duplicate(const struct history *h, const struct expect_leg *what, uint32_t index)
 {
@@ -156,15 +157,8 @@ struct expect_faults expect_faults_of(const struct history *h, const struct expe
  * earlier than the phone logged. */
 static bool may_have_ended_earlier(const struct history *h, const struct expect_leg *what)
 {
-    for (HISTORY_OUTAGES(i, h, what->begin_us, what->end_us)) {
-        const struct history_outage *o = &h->outages[i];
-        enum proc_kind kind = history_kind(h, o->proc);
-        if (o->from <= what->end_us && what->begin_us <= o->until &&
-            (kind == PROC_FLEET || kind == PROC_NODE) && history_silences(o)) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, expect_call_carriers(h), DISTURBANCE_DELAYS, what->begin_us - 1,
+                          what->end_us);
 }
 
 /* Whether both sides of the pair were active when the leg ended. */

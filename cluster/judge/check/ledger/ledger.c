@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/ledger.h"
 
 #include "cluster/judge/check/history/dial.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/ledger/custody.h"
 #include "cluster/judge/check/ledger/duplicates.h"
@@ -266,23 +267,8 @@ static struct leg_times leg_times_of(const struct history *h, const struct histo
  * from..until. */
 static bool messages_disrupted(const struct history *h, int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from - expect_detection_us(h), until)) {
-        const struct history_outage *o = &h->outages[i];
-        int64_t effects_end = history_plus(o->until, expect_detection_us(h));
-        enum proc_kind kind = history_kind(h, o->proc);
-        if (kind != PROC_FLEET && kind != PROC_NODE) {
-            continue;
-        }
-
-        /* No timer runs by the wall clock. */
-        if (fault_row(o->fault)->target == FAULT_TARGET_CLOCK) {
-            continue;
-        }
-        if (o->from < until && from < effects_end) {
-            return true;
-        }
-    }
-    return false;
+    return disturbance_in(h, expect_call_carriers(h), DISTURBANCE_HINDERS,
+                          from - expect_detection_us(h), until - 1);
 }
 
 /* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
@@ -329,38 +315,25 @@ static struct device_id device_of(const struct history *h, const struct ledger_e
     return entry->at_route_point ? topology_number(h->topology, leg->to) : leg->device;
 }
 
-/* Whether the process carries the news of the entry's leg to a PG side, or is such a side. */
-static bool carries_news(const struct history *h, const struct ledger_entry *entry,
-                         struct proc_id proc)
+/* The processes that carry the news of the entry's leg to a PG side, and those sides. */
+static uint64_t news_carriers(const struct history *h, const struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    const struct device_id device = device_of(h, entry);
-
-    /* A fault of the network that names no process is one of all. */
-    if (!proc_id_some(proc) || history_kind(h, proc) == PROC_FLEET) {
-        return true;
-    }
+    uint64_t procs = design_kind(h->topology, PROC_FLEET);
 
     /* A node that wakes may ring a phone and reset it in one frame. */
-    if (proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us - 1)) ||
-        proc_id_eq(proc, history_leg_server(h, leg, leg->begin_us))) {
-        return true;
-    }
+    procs |= proc_set_of(history_leg_server(h, leg, leg->begin_us - 1)) |
+             proc_set_of(history_leg_server(h, leg, leg->begin_us));
 
     /* The owner of the call reports to the owner of the device, which tells the CTI Managers. */
-    if (proc_id_eq(proc, call_id_owner(leg->call)) ||
-        proc_id_eq(proc, history_owner(h, device, leg->begin_us))) {
-        return true;
-    }
+    procs |= proc_set_of(call_id_owner(leg->call)) |
+             proc_set_of(history_owner(h, device_of(h, entry), leg->begin_us));
 
-    for (struct proc_id id = {1}; id.v <= h->topology->procs_n; id.v++) {
-        const struct topology_proc *p = topology_proc_of(h->topology, id);
-        const bool is_side = p->kind == PROC_PG && p->pair == entry->pair;
-        if (is_side && (proc_id_eq(proc, id) || proc_id_eq(proc, p->ctimanager_node))) {
-            return true;
-        }
+    PROC_SET_EACH (side, design_pair(h->topology, entry->pair)) {
+        procs |=
+            proc_set_of(side) | proc_set_of(topology_proc_of(h->topology, side)->ctimanager_node);
     }
-    return false;
+    return procs;
 }
 
 /* Whether an injected fault explains why no PG side tracked a leg: a switch of its own pair, or
@@ -382,27 +355,17 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
         }
     }
 
-    for (HISTORY_OUTAGES(i, h, since, due)) {
-        const struct history_outage *o = &h->outages[i];
-        if (!o->injected) {
-            continue;
-        }
-
-        /* The CallManager died before it could report the leg. */
-        const bool hits_owner = proc_id_eq(o->proc, owner) && o->service != SERVICE_CTIMANAGER;
-        const bool at_begin = o->from > leg->begin_us - expect_slack_us(h) &&
-                              o->from < leg->begin_us + expect_slack_us(h);
-        if (hits_owner && at_begin) {
-            return true;
-        }
-
-        /* The report was held up on its way. */
-        const bool delays = history_silences(o) && o->fault != FAULT_CLOCK;
-        if (delays && carries_news(h, entry, o->proc)) {
-            return true;
-        }
+    /* The CallManager failed before it could report the leg. */
+    const uint32_t failures = (DISTURBANCE_ANY & ~DISTURBANCE_NO_CTIMANAGER) | DISTURBANCE_IF_FAULT;
+    const int64_t slack_us = expect_slack_us(h) - 1;
+    if (disturbance_next(h, proc_set_of(owner), failures, leg->begin_us - slack_us,
+                         leg->begin_us + slack_us) != NULL) {
+        return true;
     }
-    return false;
+
+    /* The report was held up on its way. */
+    const uint32_t delays = (DISTURBANCE_DELAYS & DISTURBANCE_HINDERS) | DISTURBANCE_IF_FAULT;
+    return disturbance_in(h, news_carriers(h, entry), delays, since, due);
 }
 
 /* Whether a logger stored a call record of this entry that is now missing from its database. */
@@ -645,13 +608,11 @@ static void judge_all(const struct history *h, const struct forwards *forwards, 
 
 static const char *why_inconclusive(const struct history *h)
 {
-    for (uint32_t i = 0; i < h->outages_n; i++) {
-        const struct history_outage *o = &h->outages[i];
-        bool paused =
-            o->outside && history_hangs(o); /* a paused fleet resumes and misses nothing */
-        if (history_kind(h, o->proc) == PROC_FLEET && o->injected && !o->degraded && !paused) {
-            return "the fleet was killed, and it is the only witness";
-        }
+    /* A fleet that its machine held up resumes, and misses nothing. */
+    const uint32_t kills = (DISTURBANCE_DOWN & ~DISTURBANCE_STALL) | DISTURBANCE_IF_FAULT;
+    if (disturbance_in(h, design_kind(h->topology, PROC_FLEET), kills, INT64_MIN,
+                       HISTORY_FOREVER)) {
+        return "the fleet was killed, and it is the only witness";
     }
 
     if (h->lines_gone > 0) {

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/match.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
@@ -16,18 +17,19 @@ enum fit { FIT_NONE, FIT_PHONE_AND_TIME, FIT_CALL_AND_PHONE };
  * event of the leg's end, and extends the deadline. */
 static int64_t written_by(const struct history *h, const struct history_leg *leg)
 {
-    int64_t most = expect_wrapup_max_us(h) + TOLERANCE_RECORD_DELIVERY_US;
+    const int64_t most = expect_wrapup_max_us(h) + TOLERANCE_RECORD_DELIVERY_US;
     int64_t by = leg->end_us + most;
 
-    for (HISTORY_OUTAGES(i, h, leg->end_us, by)) {
-        const struct history_outage *o = &h->outages[i];
-        enum proc_kind kind = history_kind(h, o->proc);
-        if (o->from < by && o->until > leg->end_us && (kind == PROC_FLEET || kind == PROC_NODE) &&
-            history_silences(o)) {
-            by = max(by, history_plus(o->until, expect_detection_us(h) + most));
+    /* A later deadline may take in a further outage. */
+    for (int64_t over = leg->end_us;;) {
+        const int64_t later =
+            disturbance_over_us(h, expect_call_carriers(h), DISTURBANCE_DELAYS, over, by - 1);
+        if (later == over) {
+            return by;
         }
+        over = later;
+        by = history_plus(over, expect_detection_us(h) + most);
     }
-    return by;
 }
 
 /* Whether the events show that the call began only after `at`. */

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/missed_legs.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/minmax.h"
 
@@ -86,13 +87,9 @@ static int64_t served_until(const struct history *h, const struct history_leg *l
 /* `until`, or the earlier time after which the side lost its events by its death. */
 static int64_t logged_until(const struct history *h, const struct event *active, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, active->at.us, until)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, active->proc) && !history_silences(o)) {
-            return min(until, o->logged);
-        }
-    }
-    return until;
+    const struct history_outage *death =
+        disturbance_first(h, proc_set_of(active->proc), DISTURBANCE_ENDED, active->at.us, until);
+    return death != NULL ? min(until, death->logged) : until;
 }
 
 static bool missed_in(const struct history *h, const struct history_leg *leg,

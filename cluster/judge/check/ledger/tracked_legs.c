@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/tracked_legs.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/ledger/ledger.h"
 
@@ -130,19 +131,6 @@ static size_t index_of(const struct history *h, const struct event *e)
     return (size_t)(e - h->events);
 }
 
-/* The first outage after `at` in which the process lost its memory; or NULL. */
-static const struct history_outage *death_after(const struct history *h, struct proc_id proc,
-                                                int64_t at)
-{
-    for (HISTORY_OUTAGES(i, h, at, HISTORY_FOREVER)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, proc) && !history_silences(o) && o->until > at) {
-            return o;
-        }
-    }
-    return NULL;
-}
-
 static bool shows_leg(const struct event *e)
 {
     return e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE;
@@ -270,8 +258,8 @@ static bool is_in_wrapup(const struct history *h, const struct event *tracked, s
     return false;
 }
 
-static bool way_was_sound(const struct history *h, const struct event *tracked, int64_t from,
-                          int64_t until)
+static bool path_was_healthy(const struct history *h, const struct event *tracked, int64_t from,
+                             int64_t until)
 {
     const struct proc_id owner = history_owner(h, tracked->device, tracked->at.us);
     const struct proc_id manager = topology_proc_of(h->topology, tracked->proc)->ctimanager_node;
@@ -303,11 +291,11 @@ static bool heard_the_end(const struct history *h, const struct event *tracked, 
     /* A sound period ends at `until`, or where an outage begins. */
     for (HISTORY_OUTAGES(i, h, ended, until)) {
         const int64_t end = h->outages[i].from;
-        if (end - wait_us >= ended && way_was_sound(h, tracked, end - wait_us, end)) {
+        if (end - wait_us >= ended && path_was_healthy(h, tracked, end - wait_us, end)) {
             return true;
         }
     }
-    return way_was_sound(h, tracked, until - wait_us, until);
+    return path_was_healthy(h, tracked, until - wait_us, until);
 }
 
 /* Whether the side showed before the event `end` that it had let go of the leg: it logged the agent
@@ -388,15 +376,9 @@ static bool lost_copy(const struct history *h, struct proc_id side, size_t first
 static bool were_parted(const struct history *h, struct proc_id side, struct proc_id peer,
                         int64_t from, int64_t until)
 {
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool between = (history_is_about(o, side) && connectivity_hinders(h, o, peer)) ||
-                             (history_is_about(o, peer) && connectivity_hinders(h, o, side));
-        if (between && history_silences(o) && fault_row(o->fault)->target != FAULT_TARGET_DISK) {
-            return true;
-        }
-    }
-    return false;
+    const uint32_t kinds = DISTURBANCE_DELAYS & ~DISTURBANCE_DISK;
+    return disturbance_towards(h, side, peer, kinds, from - 1, until) != NULL ||
+           disturbance_towards(h, peer, side, kinds, from - 1, until) != NULL;
 }
 
 /* Whether the standby slept between two of its events. It then discards its copy as stale. */
@@ -404,10 +386,9 @@ static bool slept(const struct history *h, const struct event *first, const stru
 {
     const int64_t heartbeat_us = h->topology->timers.private_heartbeat.us;
 
-    for (HISTORY_OUTAGES(i, h, first->at.us, last->at.us)) {
-        if (proc_id_eq(h->outages[i].proc, first->proc) && h->outages[i].fault == FAULT_HANG) {
-            return true;
-        }
+    if (disturbance_in(h, proc_set_of(first->proc), DISTURBANCE_ASLEEP, first->at.us - 1,
+                       last->at.us)) {
+        return true;
     }
     for (const struct event *e = history_next(h, EVENT_LOOP_LATE, first->proc, index_of(h, first));
          e != NULL && e < last;
@@ -469,7 +450,8 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
 
 static bool is_owed(const struct history *h, const struct event *tracked)
 {
-    const struct history_outage *death = death_after(h, tracked->proc, tracked->at.us);
+    const struct history_outage *death = disturbance_first(
+        h, proc_set_of(tracked->proc), DISTURBANCE_ENDED, tracked->at.us, HISTORY_FOREVER);
     if (death == NULL) {
         return gave_up(h, tracked, h->end_us) || was_due(h, tracked, h->end_us);
     }
@@ -520,13 +502,10 @@ static bool is_leg_logged(const struct history *h, const struct history_row *row
 int64_t tracked_legs_earliest_us(const struct history *h, const struct history_row *row)
 {
     /* A side that wakes ends its legs as of the time at which it stopped. */
-    int64_t end = row->at_us;
-    for (HISTORY_OUTAGES(i, h, row->at_us - expect_detection_us(h), row->at_us)) {
-        const struct history_outage *o = &h->outages[i];
-        if (history_hangs(o) && history_kind(h, o->proc) == PROC_PG) {
-            end = min(end, o->from);
-        }
-    }
+    const struct history_outage *hang =
+        disturbance_first(h, design_kind(h->topology, PROC_PG), DISTURBANCE_SILENT,
+                          row->at_us - expect_detection_us(h), row->at_us);
+    const int64_t end = hang != NULL ? hang->from : row->at_us;
 
     const int64_t lasted_us = ((int64_t)row->duration_s + row->work_s) * 1000000;
     return end - lasted_us - expect_detection_us(h);

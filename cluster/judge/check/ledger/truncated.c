@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/truncated.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/sip_history.h"
 
@@ -157,10 +158,8 @@ static bool installed_snapshot(const struct history *h, const struct cut *cut, s
 static bool lost_node(const struct history *h, const struct cut *cut, struct proc_id node,
                       uint64_t nodes)
 {
-    for (HISTORY_OUTAGES(i, h, cut->from, cut->until)) {
-        if (proc_id_eq(h->outages[i].proc, node) && !h->outages[i].degraded) {
-            return true;
-        }
+    if (disturbance_in(h, proc_set_of(node), DISTURBANCE_DOWN, cut->from - 1, cut->until)) {
+        return true;
     }
 
     /* The registry may declare a node dead that is only cut off. */

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/ledger/expect.h"
 #include "cluster/judge/check/promise/promise.h"
 
@@ -15,6 +16,15 @@ const struct history_outage *incident_fault(const struct history *h, struct chec
         check_report(ret, VERDICT_INCONCLUSIVE, "nothing failed");
     }
     return fault;
+}
+
+const struct history_outage *incident_first(const struct history *h, uint64_t procs, uint32_t kinds)
+{
+    const struct history_outage *fault = history_fault(h);
+    if (fault == NULL || fault->harmless) {
+        return NULL;
+    }
+    return disturbance_next(h, procs, kinds | DISTURBANCE_IF_FAULT, fault->from, HISTORY_FOREVER);
 }
 
 /* Whether an outage is part of the fault under test. A process that stalls by itself at that time

@@ -10,7 +10,6 @@
 #include "cluster/judge/check/history/verdict.h"
 
 /* Reasons for which several promises excuse a case. */
-#define INCIDENT_TIME_LEFT "the run ended before its deadline"
 #define INCIDENT_IN_FLIGHT "it may have been under way at the failure"
 #define INCIDENT_LATER     "a later fault took down its own CallManager"
 
@@ -21,6 +20,9 @@ struct incident_sides {
 
 /* The first fault. If there was none, returns NULL and sets the result to inconclusive. */
 const struct history_outage *incident_fault(const struct history *h, struct check_result *ret);
+/* The first fault of these processes and kinds (disturbance.h) from then on; or NULL. */
+const struct history_outage *incident_first(const struct history *h, uint64_t procs,
+                                            uint32_t kinds);
 /* The outage by which the first fault took down a CallManager. If it took down none, returns NULL
  * and sets the result to inconclusive. */
 const struct history_outage *incident_dead_callmanager(const struct history *h,

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -96,14 +97,8 @@ static bool was_logged_out(const struct history *h, const struct agent_info *inf
  * busy machine the PG lives long enough to miss the phones. */
 static bool was_shut_down(const struct history *h, struct proc_id fleet, int64_t at)
 {
-    for (HISTORY_OUTAGES(i, h, at, at)) {
-        const struct history_outage *o = &h->outages[i];
-        if (proc_id_eq(o->proc, fleet) && !o->injected && o->from <= at &&
-            o->until == HISTORY_FOREVER) {
-            return true;
-        }
-    }
-    return false;
+    const uint32_t kinds = DISTURBANCE_ANY | DISTURBANCE_IF_NO_FAULT | DISTURBANCE_IF_LASTING;
+    return disturbance_in(h, proc_set_of(fleet), kinds, at, at);
 }
 
 /* Whether the phone fell back to the first member of its group before `at`. The PG learns of that
@@ -297,7 +292,7 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     check_if_failed(ret, "%llu of %llu agents did not get back to work",
                     (unsigned long long)(due - back), (unsigned long long)due);
     ret->cases.judged = due;
-    cases_excuse(&ret->cases, early, INCIDENT_TIME_LEFT);
+    cases_excuse(&ret->cases, early, cases_reason(EXCUSE_RUN_ENDED));
 }
 
 void promise_agents_others(const struct history *h, struct check_result *ret)

@@ -205,7 +205,7 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
         const struct history_move *move = history_rehomed(h, leg->device, fault->from);
         bool in_time = move != NULL && move->at <= leg->end_us + bound;
         if (leg->open || (!in_time && leg->end_us + bound > h->end_us)) {
-            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            cases_excuse(&ret->cases, 1, cases_reason(EXCUSE_RUN_ENDED));
             continue;
         }
 
@@ -451,7 +451,7 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
         } else if (was_hit_later(h, leg)) {
             cases_excuse(&ret->cases, 1, INCIDENT_LATER);
         } else if (!leg->preserved && sip_history_in_call(h, leg->call)) {
-            cases_excuse(&ret->cases, 1, "a SIP device took part, and may leave when it likes");
+            cases_excuse(&ret->cases, 1, cases_reason(EXCUSE_OUTSIDER));
         } else {
             bad++;
         }

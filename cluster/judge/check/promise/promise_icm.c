@@ -1,6 +1,7 @@
 #include "cluster/judge/check/promise/promise_icm.h"
 
 #include "cluster/judge/check/history/awake.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -17,14 +18,9 @@
 static const struct history_outage *lost_side(const struct history *h, struct check_result *ret,
                                               struct proc_id *ret_other)
 {
-    const struct history_outage *fault = NULL;
+    const struct history_outage *fault =
+        incident_first(h, design_kind(h->topology, PROC_ICM), DISTURBANCE_ANY);
     *ret_other = (struct proc_id){0};
-    for (uint32_t i = history_fault_index(h); i < h->outages_n && fault == NULL; i++) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->injected && history_kind(h, o->proc) == PROC_ICM) {
-            fault = o;
-        }
-    }
 
     for (uint16_t v = 1; fault != NULL && v <= h->topology->procs_n; v++) {
         if (h->topology->procs[v - 1].kind == PROC_ICM && v != fault->proc.v) {
@@ -168,7 +164,7 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
 
         int64_t at = promise_icm_answered(h, i, bound);
         if (at < 0 && e->at.us + bound > h->end_us) {
-            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            cases_excuse(&ret->cases, 1, cases_reason(EXCUSE_RUN_ENDED));
             continue;
         }
 

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
@@ -18,17 +19,16 @@
 static bool publisher_away(const struct history *h, struct check_result *ret,
                            struct promise_period *ret_period)
 {
-    struct proc_id publisher = topology_publisher(h->topology);
-    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->injected && proc_id_eq(o->proc, publisher) && o->service == SERVICE_NONE) {
-            *ret_period = (struct promise_period){o->from, o->until};
-            return true;
-        }
+    const uint32_t services = DISTURBANCE_NO_CALLMANAGER | DISTURBANCE_NO_CTIMANAGER;
+    const struct history_outage *away = incident_first(
+        h, proc_set_of(topology_publisher(h->topology)), DISTURBANCE_ANY & ~services);
+    if (away == NULL) {
+        check_report(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
+        return false;
     }
 
-    check_report(ret, VERDICT_INCONCLUSIVE, "the publisher was never away");
-    return false;
+    *ret_period = (struct promise_period){away->from, away->until};
+    return true;
 }
 
 /* Find the first period in which no majority of the voters ran. If there is none, returns false and

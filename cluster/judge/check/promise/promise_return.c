@@ -82,7 +82,7 @@ static enum verdict verdict_of(struct check_result *ret, const struct homes *all
         check_share(ret, all->home > all->early ? all->home : 0, all->due - all->home);
 
     ret->cases.judged = all->due;
-    cases_excuse(&ret->cases, all->early, INCIDENT_TIME_LEFT);
+    cases_excuse(&ret->cases, all->early, cases_reason(EXCUSE_RUN_ENDED));
     return verdict;
 }
 
@@ -239,7 +239,7 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
                    until + t->fallback_watch.us + 2 * t->home_bound.us <= h->end_us) {
             away++;
         } else {
-            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            cases_excuse(&ret->cases, 1, cases_reason(EXCUSE_RUN_ENDED));
         }
 
         const struct history_move *move = history_rehomed(h, id, back);

@@ -209,7 +209,7 @@ void promise_split_records(const struct history *h, struct check_result *ret)
         if (promise_icm_stored(h, event_tcd_written_key(e))) {
             stored++;
         } else if (ledger_may_be_pending(h, e->at.us, TOLERANCE_RECORD_DELIVERY_US)) {
-            cases_excuse(&ret->cases, 1, INCIDENT_TIME_LEFT);
+            cases_excuse(&ret->cases, 1, cases_reason(EXCUSE_RUN_ENDED));
         } else {
             missing++;
         }

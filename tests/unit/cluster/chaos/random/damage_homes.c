@@ -2,6 +2,7 @@
 #include "tests/unit/cluster/chaos/random/damage.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/invariant/judges.h"
@@ -190,12 +191,12 @@ static bool is_out_during_fault(struct damaged *d, const struct event *moment)
     const struct history *h = d->sound;
     const int64_t bound = h->topology->timers.live_bound.us;
     int64_t since = h->begin_us;
-    while (expected_service_next_change(h, since) <= moment->at.us) {
-        since = expected_service_next_change(h, since);
+    while (disturbance_next_change_us(h, since) <= moment->at.us) {
+        since = disturbance_next_change_us(h, since);
     }
 
     const int64_t due = since + bound;
-    const int64_t next = expected_service_next_change(h, since);
+    const int64_t next = disturbance_next_change_us(h, since);
     const bool lasts = due < next && history_outage(h, 0, due, due) < h->outages_n;
     const struct device_id phone = damaged_any_phone(d, moment->at.us);
     struct device_info info;

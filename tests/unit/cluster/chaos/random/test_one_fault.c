@@ -7,6 +7,7 @@
 
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/fault_words.h"
@@ -215,8 +216,6 @@ static void judge(const struct history *unprepared, bool exact, struct verdicts 
     h.exact = exact;
     history_prepare(&h);
     ret->n = check_run(&h, NULL, 0, ret->of, &ret->all);
-    judged_unhealed_outage(&h, ret->of, ret->n);
-    ret->all = check_sum_up(ret->of, ret->n);
     history_free(&h);
 }
 
@@ -509,7 +508,7 @@ TEST(test_one_fault__a_node_that_stops_itself_does_not_end_the_figures)
     run_end(&r);
 
     history_prepare(&r.whole);
-    assert_true(run_figures_end(&r.whole) >= sim_world_now(r.world) - 1);
+    assert_true(outages_run_end_us(&r.whole) >= sim_world_now(r.world) - 1);
     history_free(&r.whole);
     run_free(&r);
 }

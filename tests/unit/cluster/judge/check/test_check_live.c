@@ -436,6 +436,34 @@ TEST(test_check_live__a_healed_member_must_get_its_lease_within_the_bound)
     assert_non_null(strstr(result.observed, "sub2 could reach a majority, and got no lease"));
 }
 
+TEST(test_check_live__a_slow_recovery_names_what_it_waited_for)
+{
+    begin();
+    cut_from_leader(GOOD_SUB2, HEAL, S);
+    good_run_event(EVENT_RAFT_SERVING, GOOD_PUB, HEAL + 15 * S);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+    assert_non_null(strstr(result.observed, "waited for the last election"));
+    assert_int_equal(result.example.kind, EVENT_RAFT_SERVING);
+
+    good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, HEAL)->device.v = 4;
+    register_all(GOOD_SUB1, 4, 4, HEAL + 16 * S);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+    assert_non_null(strstr(result.observed, "waited for a device to register"));
+    assert_int_equal(result.example.device.v, 4);
+}
+
+TEST(test_check_live__an_outage_at_the_end_is_found_in_the_events_and_fails_after_the_bound)
+{
+    for (int64_t lasted = 9 * S; lasted <= 11 * S; lasted += 2 * S) {
+        begin();
+        good_run_fault(EVENT_FAULT, GOOD_ICMA, "crash", GOOD_END - lasted);
+
+        assert_int_equal(judged_by(check_live_1),
+                         lasted < 10 * S ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
+        assert_non_null(strstr(result.observed, "no caller could reach an agent at the end"));
+    }
+}
+
 TEST(test_check_live__a_member_that_is_still_cut_off_is_not_late)
 {
     begin();

@@ -78,6 +78,27 @@ TEST(test_check_writes__a_lost_write_fails)
     expect(check_reg_3, VERDICT_FAIL, "through sub2 found nothing, after it had held the write");
 }
 
+/* pub confirmed a write that was then lost. sub2 only shows that. */
+TEST(test_check_writes__the_evidence_is_the_last_answers_about_the_key_and_blames_no_node)
+{
+    const int64_t old = begin_with_a_write();
+    reads(5500, 5510, old);
+    writes(6000, 6010, REASON_NONE);
+    good_events[good.events_n - 1].peer = GOOD_PUB;
+    reads(7000, 7010, old);
+
+    struct check_result result = {0};
+    good_run_finish();
+    check_reg_3(&good, &result);
+    history_free(&good);
+
+    assert_non_null(strstr(result.observed,
+                           "before that, at +6.010 s pub confirmed the write of +6.000 s, at "
+                           "+5.510 s sub2 found the write of +5.000 s"));
+    assert_string_equal(result.example.key, KEY);
+    assert_false(proc_id_some(result.example.proc));
+}
+
 TEST(test_check_writes__a_read_in_the_microsecond_of_the_acknowledgement_is_after_it)
 {
     const int64_t old = begin_with_a_write();

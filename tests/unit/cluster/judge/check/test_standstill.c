@@ -122,6 +122,16 @@ TEST(test_standstill__datagrams_dropped_by_the_kernel_make_a_gap_inconclusive)
     }
 }
 
+TEST(test_standstill__datagrams_dropped_at_another_time_excuse_no_gap)
+{
+    for (int after = 0; after <= 1; after++) {
+        const struct history_leg *leg = with_gap(759 * GOOD_MS);
+        const int64_t at = after ? leg->end_us + 1100 * GOOD_MS : leg->begin_us - 1;
+        good_run_event(EVENT_MEDIA_DROPPED, GOOD_FLEET, at)->value = 1;
+        good_run_caught("CALL-1");
+    }
+}
+
 /* A standstill may cause a Raft election. That must not count as a slow recovery from a much
  * earlier fault. */
 TEST(test_standstill__recovery_time_counts_from_a_stall_after_the_fault)

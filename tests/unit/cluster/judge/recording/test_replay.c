@@ -1,5 +1,6 @@
 #include "cluster/judge/recording/replay/replay.h"
 
+#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/recording/run_figures.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -399,7 +400,7 @@ TEST_WITH(test_replay__a_run_ends_before_its_processes_are_stopped, set_up, tear
     good_run_event(EVENT_PROCESS_STOP, GOOD_FLEET, GOOD_END - 1000 * GOOD_MS);
     good_run_finish();
 
-    assert_int_equal(run_figures_end(&good), GOOD_END - 1000 * GOOD_MS - 1);
+    assert_int_equal(outages_run_end_us(&good), GOOD_END - 1000 * GOOD_MS - 1);
 }
 
 TEST_WITH(test_replay__a_stop_that_is_a_fault_does_not_end_the_run, set_up, tear_down)
@@ -414,5 +415,5 @@ TEST_WITH(test_replay__a_stop_that_is_a_fault_does_not_end_the_run, set_up, tear
     good_run_event(EVENT_PROCESS_START, GOOD_ICMA, 62000 * GOOD_MS);
 
     good_run_finish();
-    assert_int_equal(run_figures_end(&good), GOOD_END);
+    assert_int_equal(outages_run_end_us(&good), GOOD_END);
 }

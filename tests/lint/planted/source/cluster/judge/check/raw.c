@@ -4,3 +4,8 @@ static bool is_late(const struct event *e)
 {
     return e->value2 > DELAY_US; /* PLANTED: by the accessors */
 }
+
+static bool had_fault(const struct history *h)
+{
+    return h->outages_n > 0; /* PLANTED: had_fault reads the list of outages */
+}
