@@ -7,6 +7,8 @@
 #   archive_update            apt-get update
 #   archive_failed            whether that failed for the archive's own lists; archive_own_trouble prints how
 #   archive_download_failed   whether the last archive_get could not fetch a file
+#   archive_finish_dpkg       finish what an interrupted dpkg has left; fails if apt must do the rest
+#   archive_half_unpacked     the packages that apt must then install again
 #   archive_explain           after a failure, sets archive_what and archive_next
 #
 # Nothing here changes apt's configuration, so no password of a proxy reaches a disk.
@@ -221,6 +223,16 @@ archive_download_failed() {
     [[ $archive_trouble == *"Failed to fetch"* ]]
 }
 
+# shellcheck disable=SC2016 # fields of dpkg
+archive_half_unpacked() {
+    dpkg-query -W -f '${db:Status-Status} ${binary:Package}\n' | sed -n 's/^half-installed //p'
+}
+
+# dpkg alone cannot finish a package that is half unpacked, or whose dependencies were not unpacked yet.
+archive_finish_dpkg() {
+    as_root env DEBIAN_FRONTEND=noninteractive dpkg --configure --pending >/dev/null 2>&1 && [ -z "$(archive_half_unpacked)" ]
+}
+
 # --- Messages ---
 
 # The line of apt that says the most: the one about the release itself, or else about any download.
@@ -247,6 +259,17 @@ archive_settings() {
     echo "apt was given ${said#, }"
 }
 
+# archive_by_http FILE: the archive that has this file of apt's message, with http for its scheme. Debian's disk image names its
+# archive in a list: mirror+file:/etc/apt/mirrors/debian.list/dists/trixie/InRelease.
+archive_by_http() {
+    local address=${1%%/dists/*}
+    address=${address%%/pool/*}
+    [[ $address != mirror+file:* ]] || address=$(grep -m 1 -o '^https\?://[^[:space:]]*' "${address#mirror+file:}")
+
+    address=${address%-security}
+    echo "http://${address#*://}"
+}
+
 # shellcheck disable=SC2034 # for the caller
 archive_explain() {
     local archive reason mirror="" again="; then run the same command again"
@@ -262,6 +285,10 @@ archive_explain() {
     case $reason in
         *" 407 "*)
             archive_next="the proxy wants a valid login: set http_proxy and https_proxy to http://USER:PASSWORD@HOST:PORT$again"
+            ;;
+        "Failed to fetch "*"Invalid response from proxy"*)
+            archive_next="the proxy refuses https: set REHOME_MIRROR=$(archive_by_http "${reason#Failed to fetch }")$again"
+            [ "$(release ID)" = debian ] || archive_next="the proxy refuses https: give apt's sources http addresses$again"
             ;;
         *[Cc]ertificate*)
             archive_next="apt does not trust the certificate that it was shown: use an archive with an http address$mirror$again"

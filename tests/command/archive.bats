@@ -202,6 +202,45 @@ END
     no_secret "$tinyproxy_secret"
 }
 
+# interrupted PACKAGE STATUS: leave the package as a dpkg does that loses its power: with an entry in the journal.
+interrupted() {
+    mkdir -p "$root"/var/lib/dpkg/{info,updates}
+    dpkg-query --admindir "$root/var/lib/dpkg" --status "$1" | sed "s/^Status: .*/Status: install $2/" >"$root/entry"
+    mv "$root/entry" "$root/var/lib/dpkg/updates/0000"
+}
+
+@test "a machine finishes what an interrupted dpkg has left, before a build and before an installation" {
+    local state
+    export http_proxy=http://$tinyproxy_login@$proxy
+    run -0 machine
+    [[ "$output" != *skipping* ]]
+
+    for state in "reinstreq half-installed" "ok unpacked" "ok half-configured" "ok installed"; do
+        interrupted tool "$state"
+        packages --repair nftables
+        has tool 1
+        [ -z "$(ls "$root/var/lib/dpkg/updates")" ]
+
+        interrupted nftables "$state"
+        machine
+        has nftables 1
+    done
+}
+
+@test "a proxy that refuses https is named, with the archive's http address as the mirror" {
+    local source
+    kill "$tinyproxy_pid"
+    tinyproxy_start "$BATS_TEST_TMPDIR" "ConnectPort 1"
+    export https_proxy=http://$tinyproxy_login@127.0.0.1:$tinyproxy_port
+    echo "https://127.0.0.1:$port/debian" >"$root/etc/apt/debian.list"
+
+    for source in "https://127.0.0.1:$port/debian" "mirror+file://$root/etc/apt/debian.list"; do
+        echo "deb $source trixie main" >"$root/etc/apt/sources.list"
+        run -69 machine
+        [[ "${lines[-1]}" == "next:  the proxy refuses https: set REHOME_MIRROR=http://127.0.0.1:$port/debian; "* ]]
+    done
+}
+
 @test "a proxy that wants a login is named, without the login" {
     http_proxy=http://$proxy run -69 packages tool
     unreachable " 407 "
