@@ -36,6 +36,7 @@ rehome_library(command
         own_programs.c
         pg_switch.c
         phone_account.c
+        power_notice.c
         raft_rescue.c
         recovery_wait.c
         registry_read.c

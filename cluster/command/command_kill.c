@@ -1,6 +1,7 @@
 /* kill, start: break a process or a service, and bring it back. */
 #include "cluster/command/command.h"
 #include "cluster/command/fault_progress.h"
+#include "cluster/command/power_notice.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/backend.h"
@@ -241,7 +242,7 @@ static void print_faults(const struct view *s, const struct fault *faults, uint3
     char undo[ADVICE_MAX] = "";
     for (uint32_t i = 0; i < n; i++) {
         const struct fault *f = &faults[i];
-        if (i == n - 1) {
+        if (i == n - 1 && !power_notice_has_undo(&s->cluster, faults, n)) {
             undo_of_kill(faults, n, undo);
         }
 
@@ -269,19 +270,6 @@ static json_t *killed_json(const struct fault *faults, uint32_t n)
     return list;
 }
 
-/* Undo each fault, also after an error. The last comes first: an entry needs its fleet. */
-static int undo_all(const struct view *s, const struct fault *faults, uint32_t n)
-{
-    int code = OUTCOME_DONE;
-    for (uint32_t i = n; i-- > 0;) {
-        const int one = break_undo(s->client, &s->cluster, faults[i].id);
-        if (code == OUTCOME_DONE) {
-            code = one;
-        }
-    }
-    return code;
-}
-
 int command_kill(const struct options *o, struct view *s)
 {
     const struct targets all = find_targets(o, s);
@@ -293,6 +281,10 @@ int command_kill(const struct options *o, struct view *s)
     }
 
     const uint32_t for_ms = time_word != NULL ? options_duration_ms("--for", time_word) : 0;
+    if (!o->quiet) {
+        power_notice_print(&s->cluster, faults, all.n);
+    }
+
     uint32_t made = 0;
     int code = break_make_all(s->client, &s->cluster, faults, all.n, &made);
     if (code != OUTCOME_DONE && all.n > 1) {
@@ -308,7 +300,7 @@ int command_kill(const struct options *o, struct view *s)
     }
     if (for_ms > 0) {
         const bool whole = fault_progress_until(faults[all.n - 1].at_us + (int64_t)for_ms * 1000);
-        code = undo_all(s, faults, all.n);
+        code = fault_progress_undo(s, faults, all.n);
         if (!whole && code == OUTCOME_DONE) {
             code = outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted, so %s brought back early",
                                  plural_of(all.n, "the target was", "the targets were"));

@@ -7,6 +7,7 @@
 #include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_quorum.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/query/cluster_view.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/lab/query/label.h"
@@ -70,6 +71,11 @@ static void lacks_cell(struct table *table, const struct topology *topology,
     table_cell(table, "%s", text + strspn(text, ", ")); /* without the first separator */
 }
 
+static uint64_t unreached(const struct view *s)
+{
+    return s->past == NULL ? proc_remote_unreached(&s->cluster) : 0;
+}
+
 /* The MESSAGE cell of a node: its fault, or else the services and the lease that it lacks. */
 static void message_cell(struct table *table, const struct view *s, const struct faults *faults,
                          const struct topology_proc *t, const struct cluster_status_proc *p)
@@ -82,7 +88,8 @@ static void message_cell(struct table *table, const struct view *s, const struct
     } else if (raft_show_membership(&s->cluster_status, p) == MEMBERSHIP_SPARE) {
         table_cell(table, "a spare");
     } else if (p->state != CLUSTER_STATUS_UP) {
-        table_cell(table, "%s", "");
+        const struct proc_id id = topology_proc_named(&s->cluster.topology, t->name);
+        table_cell(table, "%s", proc_set_has(unreached(s), id) ? "not reached by ssh" : "");
     } else {
         lacks_cell(table, &s->cluster.topology, t, p);
     }
@@ -174,6 +181,28 @@ static void print_degraded(struct view *s, const struct site_outage *outage, con
     wrap_line(stdout, head);
 }
 
+/* Processes that fail for the same reason share a line. */
+static void ssh_lines(const struct view *s)
+{
+    const struct cluster *c = &s->cluster;
+    uint64_t left = unreached(s);
+    PROC_SET_EACH (id, unreached(s)) {
+        uint64_t alike = 0;
+        PROC_SET_EACH (other, left) {
+            if (strcmp(machines_why_silent(c, other), machines_why_silent(c, id)) == 0) {
+                alike |= proc_set_of(other);
+            }
+        }
+
+        if (alike != 0) {
+            char text[PROC_REMOTE_TEXT_LEN], line[sizeof text + 8];
+            snprintf(line, sizeof line, "ssh    %s", proc_remote_unreached_text(c, alike, text));
+            wrap_line(stdout, line);
+        }
+        left &= ~alike;
+    }
+}
+
 static void headline(struct view *s, const struct faults *faults, bool healthy,
                      const struct site_outage *outage, const char *why)
 {
@@ -214,6 +243,8 @@ static void headline(struct view *s, const struct faults *faults, bool healthy,
         end_with_undo(s, at, json_string_value(json_object_get(one, "undo")));
     }
     json_decref(disks);
+
+    ssh_lines(s);
 }
 
 /* Print the text of a PG or controller side on a line that has `at` columns, or on a new line if it

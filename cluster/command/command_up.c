@@ -9,6 +9,7 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/lifecycle/stop_time.h"
@@ -268,14 +269,20 @@ const struct options_spec command_down_spec = {
              {"no-report", 0, NULL, "do not judge what it recorded", &unjudged, NULL}},
     .check = check_options};
 
-static void print_down(const struct options *o, const struct cluster *c, bool ran,
+/* `blind`: no machine was reached. They may all run on, so the ending would tell of an outage that
+ * nobody has seen. */
+static void print_down(const struct options *o, const struct cluster *c, bool ran, bool blind,
                        const json_t *verdict)
 {
     if (o->json) {
         table_json(down_json(c, ran, verdict));
         return;
     }
-    if (verdict != NULL && o->quiet) {
+    if (verdict != NULL && blind && judge_outcome(verdict) == OUTCOME_INCONCLUSIVE) {
+        outcome_progress("verdict: inconclusive. No machine was reached, so the end of the run is "
+                         "unknown; the report assumes that they went off.\nreport %s",
+                         label_or(json_string_value(json_object_get(verdict, "report")), "none"));
+    } else if (verdict != NULL && o->quiet) {
         judge_print_line(stderr, verdict);
     } else if (verdict != NULL) {
         judge_print_ending(stderr, verdict);
@@ -357,6 +364,7 @@ int command_down(const struct options *o, struct view *s)
         (void)stop_time_note(c, run_now_us(c));
     }
 
+    const bool blind = ran && !damaged && proc_remote_reaches_none(c);
     const bool judges = !damaged && !unjudged && (ran || stop_time_since(c) != 0);
     if (judges && stop_time_since(c) == 0 && isatty(STDERR_FILENO)) {
         recovery_wait(s, o->quiet);
@@ -368,7 +376,7 @@ int command_down(const struct options *o, struct view *s)
         outcome_need(cluster_down(c, destroy));
     }
 
-    print_down(o, c, ran, verdict);
+    print_down(o, c, ran, blind, verdict);
     fflush(stdout);
     if (!destroy) {
         outcome_need(load_code); /* damaged state is no error once it is destroyed */

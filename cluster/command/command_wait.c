@@ -3,6 +3,7 @@
 #include "cluster/command/condition.h"
 #include "cluster/command/status_json.h"
 #include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
@@ -74,6 +75,11 @@ int command_wait(const struct options *o, struct view *s)
         json_decref(found);
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
         outcome_need(workdir_check_still_up(&s->cluster));
+        break_catch_up(&s->cluster);
+        if (tick_interrupted()) {
+            return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
+        }
+
         status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
         code = ask(s, &found);
     }

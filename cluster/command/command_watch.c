@@ -1,5 +1,6 @@
 /* watch: the terminal view of a running cluster or of a recorded run. */
 #include "cluster/command/command.h"
+#include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/query/browse.h"
 #include "cluster/lab/query/recorded_run.h"
@@ -78,6 +79,7 @@ static void each_event(void *context, const struct event *e, const char *line)
 static void survey(struct watching *w)
 {
     char stamp[TICK_STAMP_LEN];
+    break_catch_up(&w->s->cluster);
     status_poll_run(w->s->client, &w->s->cluster, ANSWER_MS, &w->s->cluster_status);
     snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
              tick_stamp(w->s->cluster_status.wall_us, stamp) + sizeof "2026-11-23");

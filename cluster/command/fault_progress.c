@@ -4,6 +4,7 @@
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_quorum.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
@@ -110,11 +111,9 @@ static void print_end(struct view *s, bool final, const struct site_outage *outa
     }
 }
 
-void fault_progress_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
-                          bool quiet)
+static void watch(struct view *s, int64_t t0_us, uint32_t steady_ms, int64_t over, bool quiet)
 {
     int64_t until = tick_now_us() + (int64_t)SETTLE_MS * 1000 * slowdown_of(&s->cluster.topology);
-    const int64_t over = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
     int64_t settled_since = 0;
     bool final = false;
     struct site_outage outage;
@@ -152,6 +151,16 @@ void fault_progress_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uin
         final = is_final(s, &outage);
     }
     print_end(s, final, &outage);
+}
+
+void fault_progress_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uint32_t for_ms,
+                          bool quiet)
+{
+    const int64_t over_us = for_ms > 0 ? t0_us + (int64_t)for_ms * 1000 : INT64_MAX;
+
+    machines_hurry(over_us);
+    watch(s, t0_us, steady_ms, over_us, quiet);
+    machines_hurry(0);
 }
 
 /* How long the phones may take to detect a network cut by missed keepalives, plus a margin. */
@@ -222,6 +231,43 @@ bool fault_progress_until(int64_t until_us)
     return whole;
 }
 
+/* Find the machines that have fallen silent, so that the undoing does not wait for them. */
+static void call_roll(const struct cluster *c)
+{
+    struct proc_pid pid;
+    machines_hurry(tick_now_us());
+    proc_remote_changed();
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        (void)proc_read(c, topology_name(&c->topology, id), &pid);
+    }
+    machines_hurry(0);
+}
+
+int fault_progress_undo(const struct view *s, const struct fault *faults, uint32_t n)
+{
+    const struct cluster *c = &s->cluster;
+    if (backend_of(c)->away) {
+        call_roll(c);
+    }
+
+    int code = OUTCOME_DONE;
+    for (uint32_t i = n; i-- > 0;) {
+        if (!faults_has_parts(&faults[i])) {
+            machines_await_late(c, faults_affected(&c->topology, &faults[i]));
+        }
+
+        const int one = break_undo(s->client, c, faults[i].id);
+        if (code == OUTCOME_DONE) {
+            code = one;
+        }
+    }
+
+    /* A late machine may only have been busy. */
+    machines_await_late(c, machines_behind(c));
+    break_catch_up(c);
+    return code;
+}
+
 int fault_progress_follow(struct view *s, const struct options *o, const struct fault *f,
                           uint32_t for_ms)
 {
@@ -232,7 +278,7 @@ int fault_progress_follow(struct view *s, const struct options *o, const struct 
 
     if (for_ms > 0) {
         (void)fault_progress_until(f->at_us + (int64_t)for_ms * 1000);
-        outcome_need(break_undo(s->client, &s->cluster, f->id));
+        outcome_need(fault_progress_undo(s, f, 1));
     }
 
     if (for_ms > 0 && !o->no_wait) {

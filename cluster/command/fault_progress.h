@@ -16,6 +16,9 @@ void fault_progress_watch(struct view *s, int64_t t0_us, uint32_t steady_ms, uin
  * `for_ms` (0: never) unless it was healed meanwhile, and print its JSON. Returns the exit code. */
 int fault_progress_follow(struct view *s, const struct options *o, const struct fault *f,
                           uint32_t for_ms);
+/* Undo faults whose time is over, also after an error, and without waiting for machines that they
+ * do not need. The last comes first: an entry needs its fleet. Returns the first error. */
+MUST_CHECK int fault_progress_undo(const struct view *s, const struct fault *faults, uint32_t n);
 /* Wait until a restarted or reconnected node holds a lease again. Returns at once for a spare, for
  * a process that is not a node, and without a quorum. */
 void fault_progress_lease(struct view *s, struct proc_id id);

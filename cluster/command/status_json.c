@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/disk_budget.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/raft_show.h"
@@ -136,6 +137,22 @@ static json_t *disk_json(const struct view *s)
     return disk_budget_json(&disk);
 }
 
+/* NULL if ssh reaches all machines. */
+static json_t *unreached_json(const struct view *s)
+{
+    const struct cluster *c = &s->cluster;
+    if (s->past != NULL || proc_remote_unreached(c) == 0) {
+        return NULL;
+    }
+
+    json_t *list = json_array();
+    PROC_SET_EACH (id, proc_remote_unreached(c)) {
+        json_array_append_new(list, json_pack("{s:s, s:o}", "name", topology_name(&c->topology, id),
+                                              "why", json_text_of(machines_why_silent(c, id))));
+    }
+    return list;
+}
+
 json_t *status_json_all(const struct view *s, const struct cluster_status_homes *homes,
                         bool healthy, const char *why)
 {
@@ -181,5 +198,9 @@ json_t *status_json_all(const struct view *s, const struct cluster_status_homes 
         status_json_dead_disks(s));
 
     json_object_set_new(all, "disk", disk_json(s));
+    json_t *unreached = unreached_json(s);
+    if (unreached != NULL) {
+        json_object_set_new(all, "unreached", unreached);
+    }
     return all;
 }

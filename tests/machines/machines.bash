@@ -70,6 +70,7 @@ END
         plug "$name" ssh "192.168.121.$host"
         plug "$name" visible "192.168.56.$host"
         plug "$name" private "192.168.57.$host"
+        machine_silence "$name"
         ssh-keygen -q -t ed25519 -N '' -f "$MACHINES/$name.host" <<<y
         truncate --size 256M "$MACHINES/disk/$name.image"
         mkfs.ext4 -q "$MACHINES/disk/$name.image"
@@ -83,7 +84,7 @@ END
     cat >"$MACHINES/power" <<END
 #!/usr/bin/env bash
 MACHINES=$MACHINES SPACE=$SPACE
-$(declare -f machine_on machine_off disk_freeze disk_return)
+$(declare -f machine_on machine_silence machine_off disk_freeze disk_return)
 "machine_\$1" "\$2"
 END
     chmod +x "$MACHINES/power"
@@ -100,6 +101,7 @@ plug() {
 # Boots a machine. Its monotonic clock starts at a random value, as after a real boot.
 machine_on() {
     local boot=$((1000 + RANDOM))
+    ip netns exec "$SPACE-$1" nft flush ruleset
     nsenter --net="/run/netns/$SPACE-$1" unshare --mount --pid --time --monotonic "$boot" --fork --kill-child --mount-proc sh -c "
         mount --make-rprivate / && mount --bind '$MACHINES/disk/$1' '$MACHINES/there' &&
         mount -t tmpfs none /run && mkdir -p /run/sshd &&
@@ -108,11 +110,18 @@ machine_on() {
     disown
 }
 
-# Cuts the power: the machine's processes, its unsynced writes, its firewall rules and its slow links are lost.
+# The namespace outlives the machine. Without these rules its kernel would close and refuse connections, as no machine does that is off.
+machine_silence() {
+    ip netns exec "$SPACE-$1" nft 'flush ruleset
+        add table inet off; add chain inet off out { type filter hook output priority 0; policy drop; }
+        add table arp off; add chain arp off out { type filter hook output priority 0; policy drop; }'
+}
+
+# Cuts the power: the machine's processes and connections, its unsynced writes, its firewall rules and its slow links are lost.
 machine_off() {
     local device
+    machine_silence "$1"
     kill -KILL "$(cat "$MACHINES/$1.pid")"
-    ip netns exec "$SPACE-$1" nft flush ruleset 2>/dev/null || true
     for device in lo visible private; do
         tc -n "$SPACE-$1" qdisc del dev "$device" clsact 2>/dev/null || true
     done

@@ -80,6 +80,82 @@ lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect t
     rehome down --json | jq_true '.verdict != "fail"'
 }
 
+@test "a machine that has lost ssh catches up during a wait" {
+    rehome partition "sub2 / rest" --no-wait
+    lose_ssh sub2
+    rehome heal --no-wait
+
+    # The wait must have failed to log in before ssh returns.
+    printf '#!/bin/sh\n%s "$@" || touch %s/failed\n' "$(command -v ssh)" "$MACHINES" | install -D /dev/stdin "$MACHINES/bin/ssh"
+    PATH=$MACHINES/bin:$PATH rehome wait healthy --timeout 90s &
+    eventually 30 test -e "$MACHINES/failed"
+    regain_ssh sub2
+
+    wait $!
+    [ "$(cuts_on sub2)" = "" ]
+}
+
+@test "processes that have lost only ssh are up, status says why they are not reached, and down fails until it can stop them" {
+    runs() { ip netns pids "$SPACE-$1" | xargs ps -o comm= -p | grep -q rehome; }
+    rehome kill sub2 --no-wait && rehome start sub2 && rehome wait healthy --timeout 90s
+
+    mv "$MACHINES/authorized" "$MACHINES/expired"
+    run -0 rehome status
+    [[ "$(tr -s '\n ' ' ' <<<"$output")" == *"are not reached by ssh ("*"Permission denied"* ]]
+    run -69 rehome check
+    run -69 rehome down
+    [[ "$output" == *"cannot stop the cluster: fleet is not reached by ssh"* && "$output" != *verdict* ]]
+    mv "$MACHINES/expired" "$MACHINES/authorized"
+    rehome status
+
+    lose_ssh sub1
+    rehome status --json | jq_true '.healthy and (.unreached | map(.name) == ["sub1"]) and (.unreached[0].why | contains("refused"))'
+    run -69 rehome kill sub1
+    [[ "$output" == *"sub1 is not reached by ssh"*"still running"* ]]
+    run -69 rehome down --destroy
+    runs sub1
+    run ! runs sub2
+
+    regain_ssh sub1
+    run -0 rehome down
+    [[ "$output" == *"verdict: "* && "$output" != *"verdict: fail"* && "$output" == *"phones   no outage"* ]]
+    run ! runs sub1
+}
+
+@test "a machine that is off is down, and is no error for down" {
+    machine_off sub2
+    run -1 rehome status
+    grep -E '^sub2 +down .* not reached by ssh' <<<"$output"
+
+    run -0 rehome down
+    [[ "$output" == *"sub2 is not reached by ssh ("*"nothing was stopped there"* && "$output" != *"verdict: fail"* ]]
+}
+
+@test "a down that reaches no machine reports no outage" {
+    there op nft 'add table inet vpn; add chain inet vpn c { type filter hook output priority 0; }; add rule inet vpn c meta l4proto tcp reject'
+    run -69 rehome status
+    [[ "$output" == *"are not reached by ssh"* ]]
+
+    run -3 rehome down --verdict
+    [[ "$output" == *"verdict: inconclusive. No machine was reached"* && "$output" != *outage* && "$output" != *killed* ]]
+    there op nft delete table inet vpn
+}
+
+# The order of the events shows it, whatever the load: ssh takes 15 s or more to give the machine up.
+@test "a timed fault ends on the other machines before a machine that fell silent is given up" {
+    has_cut() { [ "$(cuts_on pub)" = "$1" ]; }
+    is_awaited() { there op ss --no-header --tcp --processes state established dst 192.168.121.22 | grep -qf <(pgrep -P "$1" | sed 's/.*/pid=&,/'); }
+
+    (exec nsenter --net="/run/netns/$SPACE-op" "$REHOME" partition "sub2 / rest" --for 3s) &
+    eventually 30 has_cut 1
+    machine_off pgb
+
+    eventually 60 has_cut ""
+    is_awaited $!
+    wait $!
+    [ "$(listed)" = "" ]
+}
+
 @test "up removes what down could not reach, and leaves the administrator's filters" {
     there sub2 tc qdisc add dev visible clsact
     there sub2 tc filter add dev visible egress protocol ip pref 800 u32 match ip dst 192.0.2.1/32 flowid 1:1

@@ -123,6 +123,7 @@ static struct run_clocks *run_clocks_of(const struct cluster *c)
     /* A machine that is new or has rebooted answers, but its processes have not crashed. */
     if (backend_of(c)->away) {
         kept->away |= disk_loss_find(c, proc_set_all(&c->topology)) | proc_remote_rebooted(c);
+        kept->away &= ~proc_remote_out_of_reach(c);
     }
 
     for (uint32_t i = 0; i < clocks->n; i++) {
@@ -154,6 +155,9 @@ static int fetch_records(const struct cluster *c)
 {
     TRY(faults_check_readable(c, design_kind(&c->topology, PROC_ICM)));
     TRY(backend_fetch(c, true));
+
+    /* Without its events, a fleet would seem to have died, and all its phones with it. */
+    TRY(proc_remote_check_reached(c, design_kind(&c->topology, PROC_FLEET), "judge the run"));
 
     disk_loss_mark_old_records(c);
     return OUTCOME_DONE;

@@ -20,10 +20,11 @@
 #include <string.h>
 #include <unistd.h>
 
-#define STOP_MS   5000
-#define SURVEY_MS 1000
-#define POLL_MS   2
-#define ENDING_MS 1000 /* how long a process may outlive the command that signalled it */
+#define STOP_MS     5000
+#define SURVEY_MS   1000
+#define POLL_MS     2
+#define ENDING_MS   1000 /* how long a process may outlive the command that signalled it */
+#define CATCH_UP_MS 5000 /* between tries, each of which may print an error */
 
 /* -- Steps common to injecting and undoing. -- */
 
@@ -242,6 +243,15 @@ static void settle_if_needed(const struct cluster *c, bool verify)
 void break_settle(const struct cluster *c)
 {
     settle_if_needed(c, false);
+}
+
+void break_catch_up(const struct cluster *c)
+{
+    static int64_t next_us;
+    if (tick_now_us() >= next_us && has_returned(c)) {
+        break_settle(c);
+        next_us = tick_now_us() + CATCH_UP_MS * INT64_C(1000);
+    }
 }
 
 void break_verify(const struct cluster *c)

@@ -53,5 +53,8 @@ MUST_CHECK int break_reconcile(struct operator_client *o, const struct cluster *
 void break_settle(const struct cluster *c);
 /* The same, and also check that the hosts still have the listed faults. */
 void break_verify(const struct cluster *c);
+/* For each round of a command that polls: only let machines that answer again catch up. It may
+ * begin to catch ^C (tick.h). */
+void break_catch_up(const struct cluster *c);
 
 #endif

@@ -7,6 +7,7 @@
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/proc_local.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/retry_note.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/membership.h"
@@ -211,12 +212,14 @@ static bool lacks_service(struct operator_client *o, const struct cluster *c, co
 static int send_signal(const struct cluster *c, struct fault *f, int number)
 {
     const int64_t ordered_us = f->at_us;
-    int code =
-        proc_signal(c, f->target, number, &f->at_us)
-            ? OUTCOME_DONE
-            : outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", f->target);
+    const bool sent = proc_signal(c, f->target, number, &f->at_us);
     f->wall_us += f->at_us - ordered_us;
-    return code;
+    if (sent) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(proc_remote_check_reached(c, proc_set_of(target_of(c, f)), "send the signal"));
+    return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", f->target);
 }
 
 /* The state in which this kind of fault leaves a process. */

@@ -21,6 +21,7 @@ rehome_library(host
         fetch.c
         fetchers.c
         firewall.c
+        knock.c
         loopback.c
         machines.c
         out_file.c

@@ -24,18 +24,25 @@
 
 #define AGAIN_US   3000000 /* before an unreachable machine is tried again */
 #define WORD_LEN   (WORKDIR_PATH_MAX + 64)
-#define ALIVE_S    5 /* between ssh's keepalives; it disconnects after three unanswered ones */
-#define ALIVE_MOST 3 /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
+#define ALIVE_S    5    /* between ssh's keepalives; it disconnects after three unanswered ones */
+#define ALIVE_MOST 3    /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
+#define HURRIED_MS 1000 /* how long a machine may still take when a fault is due to end */
+
+struct connection {
+    struct shell *shell;
+    int64_t failed_us; /* when the last job failed to reach the machine; 0: it did not fail */
+    bool refused;      /* its sshd did not let that job log in */
+    char why[MACHINES_WHY_LEN];
+    int64_t owed_us; /* the deadline of a script that nobody waits for; 0: there is none */
+};
 
 /* This command's open shells; `folder` identifies the cluster that they belong to. */
 static struct {
     char folder[WORKDIR_PATH_MAX];
-    struct {
-        struct shell *shell;
-        int64_t failed_us; /* when the last job failed to reach the machine; 0: it did not fail */
-        bool refused;      /* its sshd did not let that job log in */
-    } at[PROCS_MAX + 1];
+    struct connection at[PROCS_MAX + 1];
 } shells;
+
+static int64_t due_us; /* see machines_hurry */
 
 static void ssh_file_path(const struct cluster *c, const char *name, char ret[WORKDIR_PATH_MAX])
 {
@@ -344,13 +351,27 @@ void machines_forget(const struct cluster *c, struct proc_id id)
 {
     if (strcmp(shells.folder, c->folder) == 0) {
         shell_close(&shells.at[id.v].shell);
-        shells.at[id.v].failed_us = 0;
+        shells.at[id.v] = (struct connection){0};
     }
 }
 
 bool machines_is_silent(const struct cluster *c, struct proc_id id)
 {
-    return strcmp(shells.folder, c->folder) == 0 && shells.at[id.v].failed_us != 0;
+    const struct connection *to = &shells.at[id.v];
+    return strcmp(shells.folder, c->folder) == 0 && (to->failed_us != 0 || to->owed_us != 0);
+}
+
+bool machines_is_late(const struct cluster *c, struct proc_id id)
+{
+    return machines_is_silent(c, id) && shells.at[id.v].failed_us == 0;
+}
+
+const char *machines_why_silent(const struct cluster *c, struct proc_id id)
+{
+    if (!machines_is_silent(c, id) || shells.at[id.v].why[0] == '\0') {
+        return "it does not answer";
+    }
+    return shells.at[id.v].why;
 }
 
 bool machines_refuses(const struct cluster *c, struct proc_id id)
@@ -383,17 +404,99 @@ struct machines_job machines_job(struct proc_id to, const char *format, ...)
     return job;
 }
 
-/* Send a job's script. A machine that just failed is skipped for a while, as each try is slow. */
+/* Whether ssh has reached the machine, but could not log in. `said` may be NULL. */
+static bool is_refusal(const char *said)
+{
+    return said != NULL && (strstr(said, "Permission denied (") != NULL ||
+                            strstr(said, "Host key verification failed") != NULL);
+}
+
+/* The last line that ssh printed, because a banner or a warning may precede the reason. */
+static void note_why(struct connection *to, const struct machines_job *job)
+{
+    const char *line = "";
+    const char *rest = job->err == ERR_IO && job->output.text != NULL ? job->output.text : "";
+    while (*(rest += strspn(rest, "\r\n")) != '\0') {
+        line = rest;
+        rest += strcspn(rest, "\r\n");
+    }
+
+    char whole[WORD_LEN];
+    snprintf(whole, sizeof whole, "%.*s", (int)strcspn(line, "\r\n"), line);
+
+    /* Without the address in "ssh: connect to host …: WHY" and "USER@HOST: WHY", machines that fail
+     * alike have the same reason. */
+    const char *colon = strrchr(whole, ':');
+    const bool has_address = strncmp(whole, "ssh: connect", 12) == 0 || is_refusal(whole);
+    snprintf(to->why, sizeof to->why, "%.*s", MACHINES_WHY_LEN - 1,
+             has_address && colon != NULL ? colon + 1 + strspn(colon + 1, " ") : whole);
+}
+
+static uint32_t ms_until(int64_t at_us)
+{
+    return (uint32_t)max((at_us - tick_now_us()) / 1000, 0);
+}
+
+/* At `leave_us` the job is left to the machine, which has time to answer until `until_us`. */
+static void job_wait(struct machines_job *job, int64_t leave_us, int64_t until_us)
+{
+    struct connection *to = &shells.at[job->to.v];
+    if (job->err != ERR_OK) {
+        return;
+    }
+    if (leave_us < until_us && !shell_is_done(to->shell, ms_until(leave_us))) {
+        to->owed_us = until_us;
+        job->err = ERR_UNKNOWN;
+        return;
+    }
+
+    job->err = shell_wait(to->shell, max(ms_until(until_us), 1u), &job->output);
+    if (job->err != ERR_IO && job->err != ERR_TIMEOUT) {
+        *to = (struct connection){.shell = to->shell};
+        return;
+    }
+
+    shell_close(&to->shell);
+    *to = (struct connection){.failed_us = tick_now_us(), .refused = is_refusal(job->output.text)};
+    note_why(to, job);
+}
+
+/* Take the answer that the machine owes, if it comes before `leave_us`. */
+static void collect(struct proc_id id, int64_t leave_us)
+{
+    struct machines_job job = {.to = id, .err = ERR_OK};
+    if (shells.at[id.v].owed_us != 0) {
+        job_wait(&job, leave_us, shells.at[id.v].owed_us);
+        shell_output_free(&job.output);
+    }
+}
+
+/* A login to a machine that is off takes ten seconds to fail. So once a machine has failed, it is
+ * tried again in the background, and gets no job until it has answered. */
+static void try_again(const struct cluster *c, struct proc_id id)
+{
+    struct connection *to = &shells.at[id.v];
+    collect(id, tick_now_us());
+    if (to->failed_us == 0 || to->owed_us != 0 ||
+        tick_now_us() <= to->failed_us + again_us(c, id) || shell_of(c, id) == NULL) {
+        return;
+    }
+
+    err_ignore(shell_send(to->shell, "true"), "collect finds that the shell has ended");
+    to->owed_us = tick_now_us() + MACHINES_ASK_MS * INT64_C(1000) * slowdown_of(&c->topology);
+}
+
 static void job_send(const struct cluster *c, struct machines_job *job)
 {
     struct shell *s = NULL;
-    const char *name = topology_name(&c->topology, job->to);
-    bool just_failed = machines_is_silent(c, job->to) &&
-                       tick_now_us() <= shells.at[job->to.v].failed_us + again_us(c, job->to);
+    const bool off = machines_is_off(c, topology_name(&c->topology, job->to));
     job->output = (struct shell_output){.code = -1};
     job->err = ERR_UNKNOWN;
 
-    if (!machines_is_off(c, name) && !just_failed) {
+    if (!off && machines_is_silent(c, job->to)) {
+        try_again(c, job->to);
+    }
+    if (!off && !machines_is_silent(c, job->to)) {
         s = shell_of(c, job->to);
         job->err = s == NULL ? ERR_IO : ERR_OK;
     }
@@ -405,41 +508,35 @@ static void job_send(const struct cluster *c, struct machines_job *job)
     job->script = NULL;
 }
 
-/* Whether ssh has reached the machine, but could not log in. `said` may be NULL. */
-static bool is_refusal(const char *said)
-{
-    return said != NULL && (strstr(said, "Permission denied (") != NULL ||
-                            strstr(said, "Host key verification failed") != NULL);
-}
-
-static void job_wait(struct machines_job *job, int64_t until_us)
-{
-    int64_t left_ms = (until_us - tick_now_us()) / 1000;
-    if (job->err != ERR_OK) {
-        return;
-    }
-
-    job->err = shell_wait(shells.at[job->to.v].shell, (uint32_t)max(left_ms, 1), &job->output);
-
-    bool gone = job->err == ERR_IO || job->err == ERR_TIMEOUT;
-    if (gone) {
-        shells.at[job->to.v].failed_us = tick_now_us();
-        shells.at[job->to.v].refused = is_refusal(job->output.text);
-        shell_close(&shells.at[job->to.v].shell);
-    } else {
-        shells.at[job->to.v].failed_us = 0;
-    }
-}
-
 void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
                   uint32_t timeout_ms)
 {
-    int64_t until_us = tick_now_us() + (int64_t)timeout_ms * 1000;
+    const int64_t now_us = tick_now_us();
+    const int64_t until_us = now_us + (int64_t)timeout_ms * 1000;
+    int64_t leave_us = until_us;
+    if (due_us != 0) {
+        leave_us = max(due_us, now_us + HURRIED_MS * INT64_C(1000) * slowdown_of(&c->topology));
+    }
+
     for (uint32_t i = 0; i < n; i++) {
         job_send(c, &jobs[i]);
     }
     for (uint32_t i = 0; i < n; i++) {
-        job_wait(&jobs[i], until_us);
+        job_wait(&jobs[i], leave_us, until_us);
+    }
+}
+
+void machines_hurry(int64_t at_us)
+{
+    due_us = at_us;
+}
+
+void machines_await_late(const struct cluster *c, uint64_t procs)
+{
+    PROC_SET_EACH (id, procs) {
+        if (machines_is_late(c, id)) {
+            collect(id, INT64_MAX);
+        }
     }
 }
 
@@ -488,6 +585,9 @@ int machines_check(const struct cluster *c, const struct machines_job *job, cons
     ssh_file_path(c, "config", config);
     (void)(advice_add(next, sizeof next, config) && advice_add(next, sizeof next, name));
     shell_first_line(&job->output, output, sizeof output);
+    if (job->err == ERR_UNKNOWN && machines_is_silent(c, job->to)) {
+        snprintf(output, sizeof output, "%s", machines_why_silent(c, job->to));
+    }
 
     if (job->err == ERR_IO && advise_on_host_key(job->output.text, config, name, next)) {
         return outcome_error(OUTCOME_UNREACHABLE, next,

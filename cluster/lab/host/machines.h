@@ -20,6 +20,7 @@
 #define MACHINES_START_MS   120000
 #define MACHINES_COMMAND_MS 600000 /* for a remote `rehome`, which contacts all other machines */
 #define MACHINES_CONNECT_S  10     /* ssh's ConnectTimeout; multiplied by the slowdown */
+#define MACHINES_WHY_LEN    160
 
 /* The pause after a refused login. Since OpenSSH 9.8, sshd adds up 5 s for each, and locks out an
  * address that has more than 15 s left. */
@@ -50,7 +51,7 @@ bool machines_power(const struct cluster *c, char ret_program[WORKDIR_PATH_MAX],
 struct machines_job {
     struct proc_id to;
     char *script;
-    enum err err; /* as shell_wait; ERR_UNKNOWN: skipped, as the machine is off or just failed */
+    enum err err; /* as shell_wait; ERR_UNKNOWN: skipped, as the machine is off or silent */
     struct shell_output output;
 };
 
@@ -69,11 +70,20 @@ MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job
 /* Start a command of sh on a machine; it answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
 
+/* From now on, wait for no job beyond `at_us`, or a second if that is later; 0 ends that. A machine
+ * that has not answered by then is late: it counts as silent until it does. */
+void machines_hurry(int64_t at_us);
+bool machines_is_late(const struct cluster *c, struct proc_id id);
+/* Wait until the late ones among these machines (a proc_set) have answered or failed. */
+void machines_await_late(const struct cluster *c, uint64_t procs);
+
 /* Close a machine's shell, and forget any failure. */
 void machines_forget(const struct cluster *c, struct proc_id id);
 
 /* Whether the machine failed to answer the last request, for no known reason. */
 bool machines_is_silent(const struct cluster *c, struct proc_id id);
+/* What ssh said then. */
+const char *machines_why_silent(const struct cluster *c, struct proc_id id);
 /* Whether that was because the login was refused. */
 bool machines_refuses(const struct cluster *c, struct proc_id id);
 /* Whether we cut the machine's power. */

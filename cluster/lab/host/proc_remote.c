@@ -2,11 +2,14 @@
 
 #include "cluster/lab/host/clocks.h"
 #include "cluster/lab/host/deploy.h"
+#include "cluster/lab/host/knock.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/spine.h"
+#include "proto/msg.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -14,11 +17,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#define CACHE_AGE_US 100000                      /* how long cached process states stay valid */
-#define QUERY_MS     (MACHINES_CONNECT_S * 1500) /* above ssh's timeout: unreachable is not slow */
-#define UNIT_LEN     (2 * NAME_LEN)
-#define UPTIME_LEN   32
-#define FIND_LEN     (WORKDIR_PATH_MAX + 512)
+#define CACHE_AGE_US   100000                      /* how long cached process states stay valid */
+#define QUERY_MS       (MACHINES_CONNECT_S * 1500) /* above ssh's own timeout */
+#define KNOCK_MS       1000 /* if the process may well run; also the pause in between */
+#define KNOCK_AGAIN_MS 50   /* for one that was silent the last time */
+#define UNIT_LEN       (2 * NAME_LEN)
+#define UPTIME_LEN     32
+#define FIND_LEN       (WORKDIR_PATH_MAX + 512)
 
 /* The cached process states, from the last query of all machines. */
 static struct {
@@ -27,6 +32,8 @@ static struct {
     struct proc_pid pids[PROCS_MAX + 1];
     enum proc_state states[PROCS_MAX + 1];
     bool answered[PROCS_MAX + 1]; /* the machine answered, so the state is not a guess */
+    uint64_t knocked;             /* the processes whose state is the result of a knock */
+    int64_t knocked_us;
 } cache;
 
 void proc_remote_changed(void)
@@ -67,20 +74,12 @@ static void find_script(const struct machines_layout *l, const struct topology_p
     }
 }
 
-/* Cache a machine's answer: "PID STAT", or nothing if the process is dead. After a timeout the
- * process counts as alive, since the machine may only be slow; a skipped machine keeps its last
- * state. Callers then learn the truth by querying the process itself. */
+/* Cache a machine's answer: "PID STAT", or nothing if the process is dead. */
 static void store_state(uint16_t v, const struct machines_job *job)
 {
     struct proc_stat s = {.state = PROC_STATE_DEAD};
-    if (job->err == ERR_UNKNOWN) {
-        return;
-    }
-
     cache.answered[v] = job->err == ERR_OK || job->err == ERR_INVALID;
-    if (job->err == ERR_TIMEOUT) {
-        cache.states[v] = PROC_STATE_ALIVE;
-        cache.pids[v] = (struct proc_pid){0};
+    if (!cache.answered[v]) {
         return;
     }
 
@@ -98,6 +97,58 @@ static void store_state(uint16_t v, const struct machines_job *job)
         cache.states[v] = PROC_STATE_DEAD;
         cache.pids[v] = (struct proc_pid){0};
     }
+}
+
+uint64_t proc_remote_unreached(const struct cluster *c)
+{
+    uint64_t procs = 0;
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        if (machines_is_silent(c, id) && !machines_is_late(c, id) &&
+            !machines_is_off(c, topology_name(&c->topology, id))) {
+            procs |= proc_set_of(id);
+        }
+    }
+    return procs;
+}
+
+static bool was_started(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    return access(path, F_OK) == 0;
+}
+
+/* A machine that ssh does not reach may be off, or may only have lost ssh. So its processes are
+ * asked themselves, at the one port that all kinds have. */
+static void knock_at_unreached(const struct cluster *c)
+{
+    const uint64_t procs = proc_remote_unreached(c);
+    cache.knocked &= procs;
+    if (procs == cache.knocked && tick_now_us() < cache.knocked_us + KNOCK_MS * INT64_C(1000)) {
+        return;
+    }
+
+    uint64_t started = 0;
+    uint32_t timeout_ms = KNOCK_AGAIN_MS;
+    PROC_SET_EACH (id, procs) {
+        if (was_started(c, topology_name(&c->topology, id))) {
+            started |= proc_set_of(id);
+        }
+        if (!proc_set_has(cache.knocked, id) || cache.states[id.v] != PROC_STATE_DEAD) {
+            timeout_ms = KNOCK_MS;
+        }
+    }
+
+    int errors[PROCS_MAX + 1] = {0};
+    knock(c, started, TAP_PORT, timeout_ms, errors);
+    PROC_SET_EACH (id, procs) {
+        const bool runs = proc_set_has(started, id) && errors[id.v] == 0;
+        cache.states[id.v] = runs ? PROC_STATE_ALIVE : PROC_STATE_DEAD;
+        cache.pids[id.v] = (struct proc_pid){0};
+    }
+
+    cache.knocked = procs;
+    cache.knocked_us = tick_now_us();
 }
 
 static void query_all(const struct cluster *c)
@@ -119,6 +170,11 @@ static void query_all(const struct cluster *c)
         shell_output_free(&jobs[v - 1].output);
     }
     free(jobs);
+
+    if (strcmp(cache.folder, c->folder) != 0) {
+        cache.knocked = 0;
+    }
+    knock_at_unreached(c);
 
     snprintf(cache.folder, sizeof cache.folder, "%s", c->folder);
     cache.at_us = tick_now_us();
@@ -142,10 +198,70 @@ static enum proc_state read_pid(const struct cluster *c, const char *name, struc
 static bool ended(const struct cluster *c, const char *name)
 {
     struct proc_pid pid;
-    char path[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, "pid", path, sizeof path); /* exists once the process was started */
     return read_pid(c, name, &pid) == PROC_STATE_DEAD &&
-           cache.answered[topology_proc_named(&c->topology, name).v] && access(path, F_OK) == 0;
+           cache.answered[topology_proc_named(&c->topology, name).v] && was_started(c, name);
+}
+
+uint64_t proc_remote_out_of_reach(const struct cluster *c)
+{
+    uint64_t procs = 0;
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        struct proc_pid pid;
+        if (read_pid(c, topology_name(&c->topology, id), &pid) != PROC_STATE_DEAD) {
+            procs |= proc_set_of(id);
+        }
+    }
+    return procs & proc_remote_unreached(c);
+}
+
+bool proc_remote_reaches_none(const struct cluster *c)
+{
+    if (!backend_of(c)->away || !machines_known(c)) {
+        return false;
+    }
+
+    query_all(c);
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        if (cache.answered[id.v]) {
+            return false;
+        }
+    }
+    return proc_remote_unreached(c) != 0;
+}
+
+const char *proc_remote_unreached_text(const struct cluster *c, uint64_t procs,
+                                       char ret[PROC_REMOTE_TEXT_LEN])
+{
+    char names[DESIGN_NAMES_LEN];
+    const char *why = NULL;
+    uint32_t n = 0;
+    PROC_SET_EACH (id, procs) {
+        if (n++ == 0) {
+            why = machines_why_silent(c, id);
+        }
+    }
+    ASSERT(why != NULL);
+
+    snprintf(ret, PROC_REMOTE_TEXT_LEN, "%s %s not reached by ssh (%s)",
+             design_names(&c->topology, procs, " and ", names), plural_of(n, "is", "are"), why);
+    return ret;
+}
+
+int proc_remote_check_reached(const struct cluster *c, uint64_t procs, const char *what)
+{
+    if (!backend_of(c)->away) {
+        return OUTCOME_DONE;
+    }
+
+    procs &= proc_remote_out_of_reach(c);
+    if (procs == 0) {
+        return OUTCOME_DONE;
+    }
+
+    char text[PROC_REMOTE_TEXT_LEN];
+    return outcome_error(
+        OUTCOME_UNREACHABLE, "restore ssh, or switch that machine off; then repeat the command",
+        "cannot %s: %s, but still running", what, proc_remote_unreached_text(c, procs, text));
 }
 
 uint64_t proc_remote_rebooted(const struct cluster *c)

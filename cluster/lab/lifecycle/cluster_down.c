@@ -8,10 +8,12 @@
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/page_server.h"
 #include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/rootless.h"
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/proc_set.h"
 
 #include <signal.h>
 #include <stdlib.h>
@@ -55,6 +57,10 @@ static bool stops_now(const struct cluster *c, const char *name, enum proc_kind 
 
 static void stop(const struct cluster *c, const char *name)
 {
+    if (proc_set_has(proc_remote_unreached(c), topology_proc_named(&c->topology, name))) {
+        return;
+    }
+
     if (!proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology))) {
         (void)proc_signal(c, name, SIGKILL, NULL);
         (void)proc_wait_gone(c, name, STOP_WAIT_MS * slowdown_of(&c->topology));
@@ -84,7 +90,7 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
         struct proc_pid pid;
         TRY(proc_check_pid_file(c, procs->at[i]));
 
-        /* No pid means that its machine does not answer, which has been reported already. */
+        /* No pid means that its machine does not answer; take_down reports that. */
         if (proc_read(c, procs->at[i], &pid) != PROC_STATE_DEAD && pid.pid > 0) {
             return outcome_error(OUTCOME_IO, NULL, "%s (pid %d) cannot be stopped", procs->at[i],
                                  (int)pid.pid);
@@ -93,8 +99,21 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
     return OUTCOME_DONE;
 }
 
+static void name_unreached(const struct cluster *c)
+{
+    char text[PROC_REMOTE_TEXT_LEN];
+    const uint64_t procs = proc_remote_unreached(c);
+    if (procs != 0 && workdir_running(&c->workdir, c->name)) {
+        outcome_progress("%s; nothing answers there, and nothing was stopped there",
+                         proc_remote_unreached_text(c, procs, text));
+    }
+}
+
 static int take_down(const struct cluster *c, bool destroy)
 {
+    /* Phones that went on without their servers would record an outage that we have caused. */
+    TRY(proc_remote_check_reached(c, design_kind(&c->topology, PROC_FLEET), "stop the cluster"));
+
     disk_loss_restore_events(c); /* a process is found by its folder */
     struct workdir_names procs = workdir_procs(c);
     page_server_stop(c);
@@ -105,6 +124,8 @@ static int take_down(const struct cluster *c, bool destroy)
     free(procs.at);
 
     TRY(code);
+    TRY(proc_remote_check_reached(c, proc_set_all(&c->topology), "stop the last processes"));
+    name_unreached(c);
 
     TRY(cluster_down_disks(c, "unmount"));
     cluster_down_forget_pids(c);

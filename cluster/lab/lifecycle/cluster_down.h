@@ -4,7 +4,8 @@
 
 #include "cluster/lab/host/workdir.h"
 
-/* Stop every process gracefully, and kill any that remains. Clears the faults. */
+/* Stop every process gracefully, and kill any that remains. Clears the faults. Fails if one
+ * still runs on a machine that ssh does not reach; the cluster then counts as up. */
 MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
 
 /* Run a verb of the disk script ("off", "unmount") for all disks. A failure on a remote machine is

@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
+#include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -29,6 +30,11 @@ static int open_run(const struct options *o, struct view *ret)
 
 static int report_silence(const struct cluster *c)
 {
+    char text[PROC_REMOTE_TEXT_LEN];
+    if (proc_remote_unreached(c) != 0) {
+        outcome_progress("%s", proc_remote_unreached_text(c, proc_remote_unreached(c), text));
+    }
+
     /* `rehome up` refuses such a cluster. */
     if (workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome faults      rehome heal      rehome down",

@@ -265,22 +265,33 @@ static void append_stderr(struct shell *s)
     commit_bytes(s, pread(s->stderr_fd, s->text + s->n, ROOM_BYTES - 1, 0));
 }
 
+/* Receive until the buffer has the end marker, which is then at `*ret_at`. */
+static enum err receive_end(struct shell *s, uint32_t timeout_ms, char **ret_at)
+{
+    const int64_t until = now_ms() + timeout_ms;
+    size_t seen = 0;
+    while ((*ret_at = find_end(s, seen)) == NULL) {
+        /* The marker may have arrived without the rest of its line: search it again next time. */
+        seen = s->n > MARK_LEN ? s->n - MARK_LEN : 0;
+        TRY(receive_more(s, until));
+    }
+    return ERR_OK;
+}
+
+bool shell_is_done(struct shell *shell, uint32_t timeout_ms)
+{
+    char *at = NULL;
+    return receive_end(shell, timeout_ms, &at) != ERR_TIMEOUT;
+}
+
 enum err shell_wait(struct shell *shell, uint32_t timeout_ms, struct shell_output *ret_output)
 {
     struct shell *s = shell;
-    int64_t until = now_ms() + timeout_ms;
-    size_t seen = 0;
     char *at = NULL;
     *ret_output = (struct shell_output){.code = -1};
 
-    while ((at = find_end(s, seen)) == NULL) {
-        /* The marker may have arrived without the rest of its line: search it again next time. */
-        seen = s->n > MARK_LEN ? s->n - MARK_LEN : 0;
-        enum err err = receive_more(s, until);
-        if (err == ERR_OK) {
-            continue;
-        }
-
+    const enum err err = receive_end(s, timeout_ms, &at);
+    if (err != ERR_OK) {
         drop_preamble(s);
         append_stderr(s);
         if (s->n > 0) {

@@ -9,6 +9,7 @@
 
 #include "node/base/err.h"
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -42,6 +43,8 @@ MUST_CHECK enum err shell_send(struct shell *shell, const char *script);
  *         ERR_IO       the shell has ended; `ret_output` has its last output */
 MUST_CHECK enum err shell_wait(struct shell *shell, uint32_t timeout_ms,
                                struct shell_output *ret_output);
+/* Wait until shell_wait would return at once, and say whether it would. The shell stays usable. */
+bool shell_is_done(struct shell *shell, uint32_t timeout_ms);
 
 /* For a program that is not a shell, and answers lines with lines. ERR_IO: it has ended. */
 MUST_CHECK enum err shell_write(struct shell *shell, const char *text);

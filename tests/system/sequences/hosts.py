@@ -173,8 +173,8 @@ class HostsDraw(Draw):
             return [ChangeHosts(back.actions + [("on", host) for host in self.site.processes])]
         if isinstance(step, Mend):
             return [self.bring_back(list(self.away))]
-        if isinstance(step, Down) and step.judged:
-            # `status` takes a process without ssh for down, which the check of the verdict would take for an outage.
+        if isinstance(step, Down):
+            # `down` fails while a process that it cannot stop still answers.
             return [self.bring_back([host for host, action in self.away.items() if action == "regain-ssh"])]
         return [self.change_host()] if self.chance(0.3) else []
 
