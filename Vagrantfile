@@ -24,6 +24,7 @@ require_relative "deploy/vagrant/index_lock"
 require_relative "deploy/vagrant/network"
 require_relative "deploy/vagrant/plan"
 require_relative "deploy/vagrant/ports"
+require_relative "deploy/vagrant/providers"
 require_relative "deploy/vagrant/provisioner"
 require_relative "deploy/vagrant/settings"
 
@@ -42,9 +43,18 @@ rescue SystemCallError, ArgumentError, Psych::SyntaxError => e
   abort e.message
 end
 
+# Vagrant remembers the provider of each machine only until that machine is destroyed.
+ENV["VAGRANT_DEFAULT_PROVIDER"] = Rehome::Providers.of_machines(dot) if made.any?
+
 Vagrant.configure("2") do |config|
   config.vm.guest = :debian
   config.vm.synced_folder ".", "/vagrant", disabled: true
+
+  # Users cut the power of the machine that they type on. ssh then gives up after 20 s.
+  config.ssh.extra_args = %w[-o ServerAliveInterval=5]
+
+  # This plugin would compile VirtualBox's guest additions on each machine, which needs none.
+  config.vbguest.auto_update = false if Vagrant.has_plugin?("vagrant-vbguest")
 
   plan.machines.each do |planned|
     config.vm.define planned.name do |machine|
@@ -65,6 +75,10 @@ Vagrant.configure("2") do |config|
           provider.memory = settings.memory(planned)
           provider.cpus = planned == plan.machines.first ? 2 : 1
           provider.linked_clone = true if name == "virtualbox"
+
+          # Fedora's default is a session, which cannot make networks.
+          provider.qemu_use_session = false if name == "libvirt" && ENV["LIBVIRT_DEFAULT_URI"].to_s.empty?
+
           plan.addresses(planned).each { |address| override.vm.network "private_network", ip: address, netmask: "255.255.255.0" }
           Rehome::Ports.forward(override) if name == "virtualbox" && planned == plan.desk
           Rehome::Box.configure(name, provider, override, settings)

@@ -5,6 +5,7 @@
 
 require "digest"
 require "tmpdir"
+require_relative "error"
 require_relative "network"
 require_relative "ports"
 
@@ -24,15 +25,6 @@ module Rehome
       "SYS_PTRACE",  # root reads /proc of the daemons, which run as another user
       "AUDIT_WRITE", # sshd ends a session with a terminal if it cannot log it
     ].freeze
-
-    class Error < Vagrant::Errors::VagrantError
-      def initialize(text)
-        @text = text
-        super()
-      end
-
-      def error_message = @text
-    end
 
     # The image of all machines. Its tag is a digest of what it is made from, so it is built again only when that changes.
     class Image
@@ -185,7 +177,9 @@ module Rehome
     BeforeUp = Struct.new(:app, :_env) do
       def call(env)
         machine = env[:machine]
-        if Docker.provides?(machine) && machine.state.id == :not_created
+
+        # Ctrl-C can leave a container that does not exist yet in the state `preparing`.
+        if Docker.provides?(machine) && %i[not_created preparing].include?(machine.state.id)
           settings = machine.config.vm.provisioners.find { |provisioner| provisioner.type == :rehome }.config.settings
           machine.provider_config.env["VAGRANT_KEY"] = Vagrant.source_root.join("keys", "vagrant.pub").readlines.first.strip
           Docker.ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]), Network.new(settings["REHOME_MIRROR"]))

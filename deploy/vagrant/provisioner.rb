@@ -3,7 +3,8 @@
 #   install   keys, names, packages; where there are no packages, the first machine that needs them builds them
 #   start     at each `up`, `reload`, `resume` and `provision`: sets the addresses, and starts the cluster once all machines are ready
 #
-# Its state is in .vagrant/rehome, which is removed with the last machine.
+# Both may be interrupted anywhere, and the next `vagrant up` finishes them. Their state is in .vagrant/rehome, which is
+# removed with the last machine.
 
 require "fileutils"
 require "shellwords"
@@ -11,10 +12,14 @@ require "stringio"
 require "tempfile"
 require_relative "arm_memory"
 require_relative "clones"
+require_relative "crew"
 require_relative "docker"
+require_relative "error"
+require_relative "first_boot"
 require_relative "kit"
 require_relative "network"
 require_relative "ports"
+require_relative "providers"
 require_relative "remedies"
 require_relative "reports"
 require_relative "tunnel"
@@ -34,21 +39,22 @@ module Rehome
     NETWORK = "/dev/shm/rehome-network"
 
     # The providers' words for a machine that will not answer until the user starts it.
-    OFF = %i[not_created poweroff aborted saved shutoff paused stopped].freeze
+    OFF = %i[not_created preparing poweroff aborted saved shutoff paused stopped].freeze
 
-    # The names of the machines that this command has begun to work on.
-    BEGUN = []
+    class << self
+      attr_accessor :build_failed
+    end
 
     # Vagrant calls this before it boots the machine.
     def configure(_root_config)
-      BEGUN << config.machine.name
+      Crew.join(config.machine.name)
     end
 
     # Vagrant counts a step as done once it has begun, so `start` repeats an installation that failed.
     def provision
-      Docker.connect(@machine, config.plan.addresses(config.machine)) if Docker.provides?(@machine)
+      prepare unless Crew.booted?(config.machine.name)
       FileUtils.mkdir_p(File.dirname(installed))
-      locked("install", File::LOCK_SH) { install } if config.step == "install" || !File.exist?(installed)
+      install if config.step == "install" || !File.exist?(installed)
       start if config.step == "start"
     end
 
@@ -79,6 +85,20 @@ module Rehome
       memory("made", @machine.name.to_s, "installed")
     end
 
+    def prepare
+      await_earlier_command(@machine)
+      FirstBoot.new(@machine, config.plan.addresses(config.machine)) { |command| hear(command) }.finish
+      Crew.booted(config.machine.name)
+    end
+
+    # What an interrupted command has begun goes on: a boot, or a script. Each script holds a lock on the user's home folder.
+    def await_earlier_command(there)
+      ready = there.communicate.ready? || there.communicate.wait_for_ready(there.config.vm.boot_timeout)
+      raise Vagrant::Errors::VMBootTimeout unless ready
+
+      run("flock -n ~ true || { echo 'Waiting for the end of a step that an earlier command has begun.' && flock ~ true; }", there)
+    end
+
     def install
       FileUtils.rm_f(installed)
       release, architecture = hear(". /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
@@ -88,14 +108,17 @@ module Rehome
       files.merge!(keys, scripts, packages(release, architecture))
       deliver(files, ".rehome")
       run_with_network(".rehome/provision")
+
+      # Vagrant takes a broken connection for a success. The script removes its folder when it has finished.
+      hear("test ! -e .rehome")
       FileUtils.touch(installed)
     end
 
     def start
       absent = []
       if config.machine == config.plan.desk
-        # `vagrant up --provision` may still be installing on the others.
-        locked("install") { hear("printf '%s\\n' #{desk_settings.shelljoin} >/srv/rehome/settings") }
+        config.plan.machines.each { |other| Crew.wait_while(@machine, "Waiting for #{other.name}.") { Crew.at_work?(other.name) } }
+        hear("printf '%s\\n' #{desk_settings.shelljoin} >/srv/rehome/settings")
         absent = config.plan.machines.map(&:name).select { |name| absent?(name) }
       end
 
@@ -105,7 +128,7 @@ module Rehome
 
     # The provider is asked directly: Machine#state locks Vagrant's index, and fails if another thread has that lock.
     def absent?(name)
-      !BEGUN.include?(name) && OFF.include?(@machine.env.machine(name.to_sym, @machine.provider_name).provider.state.id)
+      !Crew.booted?(name) && OFF.include?(@machine.env.machine(name.to_sym, @machine.provider_name).provider.state.id)
     end
 
     # The machine keeps the digest, so that it is still true after a snapshot was restored.
@@ -127,25 +150,26 @@ module Rehome
       paths.to_h { |path| [File.basename(path), File.binread(path)] }
     end
 
-    # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them.
+    # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them. The secret key
+    # is written last, because it marks all the files as made.
     def keys
       locked("keys") do
-        unless File.exist?(memory("key"))
-          _, secret, open = Vagrant::Util::Keypair.create
-          File.open(memory("key.pub"), "wb") { |file| file.write("#{open.strip}\n") }
-          File.open(memory("key"), "wb", 0o600) { |file| file.write(secret) }
-          File.write(memory("ssh"), config.plan.ssh(%("#{memory("key")}")))
-          File.write(memory("names"), config.plan.texts(config.machine)["machines"])
-        end
+        next if File.size?(memory("key"))
+
+        _, secret, open = Vagrant::Util::Keypair.create
+        File.open(memory("key.pub"), "wb") { |file| file.write("#{open.strip}\n") }
+        File.write(memory("ssh"), config.plan.ssh(%("#{memory("key")}")))
+        File.write(memory("names"), config.plan.texts(config.machine)["machines"])
+        File.open(memory("key"), "wb", 0o600) { |file| file.write(secret) }
       end
       %w[key key.pub].to_h { |name| [name, File.binread(memory(name))] }
     end
 
     # The newest packages for this release and architecture. They are built first if they are missing or out of date.
     def packages(release, architecture)
-      locked("packages") do
+      locked("packages", "Waiting for the packages, which #{config.plan.machines.first.name} builds if necessary.") do
         built = latest(release, architecture)
-        built = build(release, architecture) unless built && fresh?(built)
+        built = build_once(release, architecture) unless built && fresh?(built)
         say("Installing your own packages, #{built}. An edit gets into them with deploy/package.") unless built.include?("~tree")
         ["rehome-node_#{built}.deb", "rehome_#{built}.deb"].to_h { |name| [name, File.binread(File.join(PACKAGES, name))] }
       end
@@ -172,25 +196,49 @@ module Rehome
       Kit.digest(sources)
     end
 
-    # The first machine builds, because it has the memory for it. If that machine is off, this one does.
-    def build(release, architecture)
-      first = @machine.env.machine(config.plan.machines.first.name.to_sym, @machine.provider_name, true)
-      builder = first.id && !absent?(first.name.to_s) ? first : @machine
-      say("There are no packages of these sources for Debian #{release}: #{builder.name} builds them. That takes some minutes.")
-      builder.communicate.wait_for_ready(900)
-      deliver(sources, ".rehome-sources", builder)
-      run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", builder)
-      hear("ls .rehome-sources/build/packages", builder).split.grep(/\Arehome(-node)?_.*\.(deb|changes)\z/).each do |name|
-        builder.communicate.download(".rehome-sources/build/packages/#{name}", File.join(PACKAGES, name))
-      end
-      hear("rm -rf .rehome-sources", builder)
+    # If the build fails, the other machines do not repeat it.
+    def build_once(release, architecture)
+      raise Error, "#{@machine.name} has no packages, because their build has failed.\nnext:  vagrant up" if Provisioner.build_failed
+
+      Provisioner.build_failed = true
+      build(builder, release)
+      Provisioner.build_failed = false
       latest(release, architecture)
     end
 
-    # A provider may create machines in parallel.
-    def locked(what, mode = File::LOCK_EX)
+    # The first machine builds, because it has the memory for it. If that machine is off, this one does.
+    def builder
+      name = config.plan.machines.first.name
+      return @machine if name == config.machine.name
+
+      Crew.wait_while(@machine, "Waiting for #{name}.") { Crew.at_work?(name) && !Crew.booted?(name) }
+      raise Error, "#{name} cannot build the packages, because its boot has failed.\nnext:  vagrant up" if Crew.failed_to_boot?(name)
+
+      first = @machine.env.machine(name.to_sym, @machine.provider_name, true)
+      return @machine if !first.id || absent?(name)
+
+      await_earlier_command(first) unless Crew.booted?(name)
+      first
+    end
+
+    # The .changes file marks the packages as built (see `latest`), so it is fetched last.
+    def build(there, release)
+      say("There are no packages of these sources for Debian #{release}: #{there.name} builds them. That takes some minutes.")
+      deliver(sources, ".rehome-sources", there)
+      run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", there)
+
+      names = hear("ls .rehome-sources/build/packages", there).split
+      (names.grep(/\Arehome(-node)?_.*\.deb\z/) + names.grep(/\Arehome_.*\.changes\z/)).each do |name|
+        there.communicate.download(".rehome-sources/build/packages/#{name}", File.join(PACKAGES, name))
+      end
+      hear("rm -rf .rehome-sources", there)
+    end
+
+    # A provider may create machines in parallel. `waiting` is said if another has the lock.
+    def locked(what, waiting = nil)
       File.open(memory("#{what}.lock"), File::RDWR | File::CREAT) do |file|
-        file.flock(mode)
+        say(waiting) if waiting && !file.flock(File::LOCK_EX | File::LOCK_NB)
+        file.flock(File::LOCK_EX)
         yield
       end
     end
@@ -266,10 +314,11 @@ module Rehome
 
     def self.step(action, step) = action_hook(:rehome, action) { |hook| hook.prepend(OwnMachines, step) }
 
-    step(:machine_action_up, MachineRemedies)
+    %i[machine_action_up machine_action_halt machine_action_reload].each { |action| step(action, MachineRemedies) }
     step(:machine_action_up, Docker::BeforeUp)
     step(:machine_action_up, ArmMemory)
     Clones::ACTIONS.each { |action| step(action, Clones) }
+    step(:machine_action_up, Providers::BeforeUp)
     %i[machine_action_up machine_action_resume].each { |action| step(action, Ports::BeforeResume) }
     step(:machine_action_destroy, Docker::AfterDestroy)
     step(:machine_action_ssh_run, Reports::AfterCommand)

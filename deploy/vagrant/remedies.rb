@@ -6,12 +6,17 @@ module Rehome
     OTHER_NETWORKS = "Copy deploy/topologies/vagrant.yaml to my.yaml, give `networks` there two others, such as 192.168.60.0/24 and " \
                      "192.168.61.0/24, and set REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.".freeze
 
-    # The first row that matches is used.
+    # The first row that matches is used. NAME stands for the machine.
     ROWS = {
       # The errors of box/error.rb and clones.rb have their own advice, and a path in their message could match any row.
       /\AThe (box for the machines was not made|machines of another clone)/ => nil,
       # So has deploy/provision/archive.bash, below whatever apt printed.
       /^packages: .*\s+next:  / => nil,
+      # And so have those of providers.rb and provisioner.rb.
+      /^next:  .*\s*\z/ => nil,
+      /Call to PowerOff failed|Operation inhibited by/ =>
+        "apt is still installing on NAME, and does not let it shut down. Wait some minutes, and repeat the command. " \
+        "`vagrant halt --force NAME` does not wait; the next `vagrant up` then finishes the installation.",
       /The box '.*' could not be found|box you're attempting to add (has no available|doesn't support)|metadata for this box/ =>
         "Vagrant did not find that box for this provider and processor, and HashiCorp announced the end of its registry for " \
         "31 December 2026. rehome can make its own box: remove any machines with `vagrant destroy -f`, unset REHOME_BOX, " \
@@ -38,6 +43,12 @@ module Rehome
       /connecting to libvirt/i =>
         "libvirt does not answer. Install libvirt-daemon-system and qemu-system-x86 (on ARM: qemu-system-arm and " \
         "qemu-efi-aarch64), and be in the group libvirt.",
+      /Network \S+ is not available/ =>
+        "A session of libvirt cannot make networks. Use the system's libvirt: set LIBVIRT_DEFAULT_URI=qemu:///system, and be in the " \
+        "group libvirt.",
+      /specified wait_for timeout/ =>
+        "NAME got no address from libvirt. Unless it is only slow, a firewall drops its requests: with ufw, set " \
+        "firewall_backend = \"iptables\" in /etc/libvirt/network.conf, and restart libvirt. Then `vagrant up`.",
       /VERR_INTNET_FLT_IF_NOT_FOUND/ =>
         "VirtualBox cannot attach to the host-only adapter that the error names. Disable and enable that adapter (on Windows: " \
         "in `ncpa.cpl`), or restart the computer; then `vagrant up`.",
@@ -56,12 +67,13 @@ module Rehome
         "There is not enough free memory. Close what you do not need, or take less in all: REHOME_MEMORY=448.",
       /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|inaccessible|no (storage vol|domain) with/i =>
         "Another machine has this name. If it belongs to another clone whose folder is named like this one, rename this folder. " \
-        "If it was left half-made: `vagrant destroy -f`, then `vagrant up`. If it is still there, remove it " \
+        "If it was left half-made: `vagrant destroy -f NAME`, then `vagrant up`. If it is still there, remove it " \
         "in VirtualBox, or with `virsh undefine`.",
       /timed out while waiting for the machine to boot|SSH.*not.*ready/i =>
-        "It did not come up in time. `vagrant destroy -f NAME` and `vagrant up` make it anew; if that does not help, look at its " \
-        "screen. On Windows, VirtualBox is very slow while Hyper-V is on, which WSL2 and Memory Integrity turn on, too: turn " \
-        "them off, or use `vagrant up --provider docker`.",
+        "NAME did not come up in time. If it is only slow, `vagrant up` goes on with it; otherwise look at its screen, or make it anew " \
+        "with `vagrant destroy -f NAME` and `vagrant up`. Inside WSL 2, Vagrant cannot reach the machines: use Vagrant for Windows. " \
+        "On Windows, VirtualBox is very slow while Hyper-V is on, which WSL 2 and Memory Integrity turn on, too: turn them off, or " \
+        "use `vagrant up --provider docker`.",
       /No space left|disk.*full|VERR_DISK_FULL/i =>
         "The disk is full: the machines take 2 GB each.",
     }.freeze
@@ -96,7 +108,7 @@ module Rehome
       @app.call(env)
     rescue StandardError => e
       remedy = self.class.for(e.message)
-      env[:ui].error(remedy) if remedy
+      env[:ui].error(remedy.gsub("NAME", env[:machine].name.to_s)) if remedy
       raise
     end
   end

@@ -261,19 +261,26 @@ kit_digest() {
     [[ "$output" == *"~tree"*" false" ]]
 }
 
-# No machines exist: a fake ssh logs the remote commands, and fails those listed in the file `fails`.
+# No machines exist: a fake ssh logs the remote commands, and fails those listed in the file `fails`, and the one whose number is in
+# the file `interrupt`. The machines have the addresses of the file `addresses`, or else all.
 asked_by() {
     mkdir -p "$BATS_TEST_TMPDIR/bin"
     cat >"$BATS_TEST_TMPDIR/bin/ssh" <<'END'
 #!/bin/sh
-for command; do :; done
+for word; do name=$command command=$word; done
+echo "$command" >>"$ASKED.all"
+! grep -qsx "$(wc -l <"$ASKED.all")" "$ASKED.interrupt" || exit 255
 case "$command" in
     *os-release*) echo bookworm amd64 ;;
+    hostname) cat "$ASKED.hostname" 2>/dev/null || echo "$name" ;;
+    "ip "*) cat "$ASKED.addresses" 2>/dev/null || bash -c 'printf "inet %s/24\n" 192.168.{56,57,58}.20{0..4}'; rm -f "$ASKED.addresses" ;;
+    "ls .rehome-sources/"*) printf '%s\n' rehome-node_1.0_amd64.deb rehome_1.0_amd64.changes rehome_1.0_amd64.deb ;;
+    "cat .rehome-sources/"*) echo "Distribution: bookworm" ;;
     "cat /srv/rehome/sources"*) cat "$ASKED.sources" 2>/dev/null ;;
     "cat >"*) cat >/dev/null ;;
     *) echo "$command" >>"$ASKED" ;;
 esac
-! grep -qxF "$command" "$ASKED.fails" 2>/dev/null
+! echo "$command" | grep -qxf "$ASKED.fails" 2>/dev/null
 END
     chmod +x "$BATS_TEST_TMPDIR/bin/ssh"
     ASKED="$BATS_TEST_TMPDIR/asked" PATH="$BATS_TEST_TMPDIR/bin:$PATH" VAGRANTFILE="$tree/Vagrantfile" \
@@ -339,6 +346,58 @@ tree_with_packages() {
     [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
 }
 
+# bats test_tags=no-program,long
+@test "whichever step of the provisioner fails, the next vagrant up has whole packages, installs them and starts" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked" step steps
+    mkdir "$tree" && cp -r Vagrantfile deploy "$tree/"
+    asked_by up pub
+    steps=$(wc -l <"$asked.all")
+    [ "$steps" -gt 15 ]
+
+    for step in $(seq "$steps"); do
+        rm -rf "$asked"* "$tree/build" "$VAGRANT_DOTFILE_PATH"
+        echo "$step" >"$asked.interrupt"
+        run -1 asked_by up pub
+        asked_by up pub
+
+        [ "$(find "$tree/build/packages" -type f -size +0 | wc -l)" = 3 ]
+        [ "$(grep -x -e .rehome/provision -e /srv/rehome/start "$asked" | uniq | paste -sd ' ')" = ".rehome/provision /srv/rehome/start" ]
+    done
+}
+
+# bats test_tags=no-program
+@test "a build that fails is not repeated by the other machines" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    mkdir "$tree" && cp -r Vagrantfile deploy "$tree/"
+    echo '.*machine/build.*' >"$asked.fails"
+
+    run -1 asked_by up
+    [ "$(grep -c machine/build "$asked")" = 1 ]
+    [ "$(grep -c 'has no packages, because their build has failed' <<<"$output")" = 4 ]
+}
+
+# bats test_tags=no-program
+@test "a machine whose boot was interrupted gets its name and addresses, unless it is in the networks of another topology" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    run -0 asked_by up sub1
+    [[ "$output" != *change_host_name* && "$output" != *configure_networks* ]]
+
+    echo localhost >"$asked.hostname"
+    echo "inet 10.0.2.15/24" >"$asked.addresses"
+    run -0 asked_by up sub1
+    [[ "$output" == *'change_host_name "sub1"'* ]]
+    [ "$(sed -n 's/.*configure_networks //p' <<<"$output" | jq -r 'map("\(.interface)=\(.ip)") | join(" ")')" = \
+        "1=192.168.56.201 2=192.168.57.201 3=192.168.58.201" ]
+
+    printf 'inet %s/24\n' 10.0.2.15 192.168.{60,61,62}.201 >"$asked.addresses"
+    run -0 asked_by up sub1
+    [[ "$output" != *configure_networks* ]]
+}
+
 # bats test_tags=no-program
 @test "reports are copied to the host when they are new or changed" {
     command -v ruby >/dev/null || skip "ruby is not installed"
@@ -380,10 +439,13 @@ tree_with_packages() {
     [[ "$(remedy "Call to virNetworkCreate failed: internal error: Network is already in use by interface virbr1")" == *REHOME_TOPOLOGY* ]]
     [[ "$(remedy "VBoxManage: error: Out of memory condition (VERR_NO_MEMORY)")" == *REHOME_MEMORY* ]]
     [[ "$(remedy "Name \`rehome_sub1\` of domain about to create is already taken.")" == *"rename this folder"*"vagrant destroy -f"* ]]
-    [[ "$(remedy "A VirtualBox machine with the name 'sub1' already exists.")" == *"vagrant destroy -f"* ]]
+    [[ "$(remedy "A VirtualBox machine with the name 'sub1' already exists.")" == *"vagrant destroy -f NAME"* ]]
+    [[ "$(remedy "Network 192.168.56.200 is not available. Specify available network")" == *qemu:///system* ]]
+    [[ "$(remedy "The specified wait_for timeout (2 seconds) was exceeded")" == *ufw*firewall_backend* ]]
+    [[ "$(remedy $'shutdown -h now\n\nCall to PowerOff failed: Access denied')" == *"apt is still installing"* ]]
     [[ "$(remedy "VT-x is being used by another hypervisor (VERR_VMX_IN_VMX_ROOT_MODE).")" == *"modprobe -r kvm_intel"* ]]
     [[ "$(remedy "VirtualBox can't enable the AMD-V extension. (VERR_SVM_IN_USE)")" == *"modprobe -r kvm_intel"* ]]
-    [[ "$(remedy "Timed out while waiting for the machine to boot.")" == *Hyper-V*"--provider docker"* ]]
+    [[ "$(remedy "Timed out while waiting for the machine to boot.")" == *"Vagrant for Windows"*Hyper-V*"--provider docker"* ]]
     [[ "$(remedy "The box 'debian/bookworm64' could not be found or")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "The box you're attempting to add has no available version that")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "The box you're attempting to add doesn't support the provider")" == *"unset REHOME_BOX"* ]]

@@ -54,6 +54,92 @@ provider() { vagrant --machine-readable status pub 2>/dev/null | sed -n 's/.*,me
     [ "$(provider)" = libvirt ]
 }
 
+# global_vagrantfile: the user's own, from the standard input. Vagrant reads it before that of the project.
+global_vagrantfile() { install -D /dev/stdin "$VAGRANT_HOME/Vagrantfile"; }
+
+# bats test_tags=long
+@test "a machine that is made anew gets the provider of the others, and no other" {
+    needs vagrant
+    program VBoxManage 'echo 7.0.20r163906'
+    program docker '[ "$1" != ps ] || printf "id-of-%s\n" sub1 sub2'
+    made sub1 docker
+    made sub2 docker
+    [ "$(provider)" = docker ]
+    [ "$(VAGRANT_DEFAULT_PROVIDER=virtualbox provider)" = docker ]
+
+    REHOME_BOX_URL=$BATS_TEST_TMPDIR/absent.qcow2 run -1 vagrant up pub --provider virtualbox
+    [[ "$output" == *"pub cannot use virtualbox"*"which use docker."*"next:  vagrant up" && "$output" != *"Making the box"* ]]
+}
+
+# bats test_tags=long
+@test "a provider that has no machines is refused with the names of those that do" {
+    needs vagrant
+    global_vagrantfile <<'END'
+Class.new(Vagrant.plugin("2")) do
+  name "stand-in"
+  provider(:parallels) do
+    Class.new(Vagrant.plugin("2", :provider)) do
+      def initialize(_machine) = nil
+      def state = Vagrant::MachineState.new(:not_created, "", "")
+      def action(_name) = Vagrant::Action::Builder.new.use(Vagrant::Action::Builtin::ConfigValidate)
+    end
+  end
+end
+END
+    run -1 vagrant up --provider parallels
+    [[ "$output" == *"no machines for the provider parallels. It works with VirtualBox, libvirt and Docker."* ]]
+}
+
+# bats test_tags=long
+@test "libvirt's connection is the system's unless the user has chosen one, vbguest is off, and ssh notices a power cut" {
+    needs vagrant
+    [[ "$(vagrant plugin list 2>/dev/null)" == *libvirt* ]] || skip "vagrant-libvirt is not installed"
+    global_vagrantfile <<'END'
+Class.new(Vagrant.plugin("2")) do
+  name "vagrant-vbguest"
+  config("vbguest") { Class.new(Vagrant.plugin("2", :config)) { attr_accessor :auto_update } }
+  command "show" do
+    Class.new(Vagrant.plugin("2", :command)) do
+      def execute
+        machine = @env.vagrantfile.machine_config(:pub, :libvirt, @env.boxes)[:config]
+        puts [machine.vm.get_provider_config(:libvirt).uri[/[^?]*/], machine.vbguest.auto_update, *machine.ssh.extra_args].join(" ")
+        0
+      end
+    end
+  end
+end
+
+# As in Fedora's package.
+require "vagrant-libvirt/config"
+VagrantPlugins::ProviderLibvirt::Config.prepend(Module.new { def _generate_uri(_) = super(@qemu_use_session != false) })
+END
+    [ "$(LIBVIRT_DEFAULT_URI='' vagrant show)" = "qemu:///system false -o ServerAliveInterval=5" ]
+    [[ "$(LIBVIRT_DEFAULT_URI=test:///default vagrant show)" == "test:///default "* ]]
+}
+
+# start_on NAME: run machine/start as that machine, with files of the test in the place of the system's.
+start_on() {
+    echo "$1" >"$here/machine"
+    for name in desk machines names; do text "$name" >"$here/$name"; done
+    touch "$here/addresses" "$here/hosts"
+    program sudo 'exec "$@"'
+    program rehome 'echo "rehome $*"'
+    sed "s|/srv/rehome|$here|; s|/run/rehome|$here|; s|/etc/|$here/|g" deploy/vagrant/machine/start | HOME=$here sh
+}
+
+@test "a machine that lacks its addresses or is not ready is named, and the advice destroys no other" {
+    needs ruby
+    program ip true
+    echo "192.168.56.12/24 192.168.56.201" >"$here/addresses"
+    run -1 start_on sub1
+    [ "${lines[-1]}" = "next:  vagrant destroy -f sub1, then vagrant up" ]
+
+    : >"$here/addresses"
+    program ssh 'case "$*" in *sub1*) exit 1 ;; esac'
+    run -0 start_on pgb
+    [[ "$output" == "No process was started, because sub1 is not ready"*"next:  vagrant up" ]]
+}
+
 @test "the recorder shares the last machine, and the machines keep their numbers" {
     needs ruby
     [ "$(plan | cut -d ' ' -f 1,2 | paste -sd ' ')" = \

@@ -5,11 +5,12 @@
 #   up, provision, destroy   run the provisioners of these machines, or of all; only `up` does it in parallel
 #   plan                     print what it would create
 #
-# A machine counts as off while the file machines/NAME/pretend/off exists.
+# A machine counts as off while the file machines/NAME/pretend/off exists. What Vagrant's guest code would do is only printed.
 #
 # The Vagrantfile must also work on Windows, so any attempt by it to run an external program fails.
 
 require "fileutils"
+require "json"
 require "open3"
 require "openssl"
 require "pathname"
@@ -30,6 +31,7 @@ module Pretend
     end
 
     def vm = self
+    def ssh = self
     def network(_kind, ip: nil, **) = @networks << ip
 
     # The machines are virtual ones, so they get the networks of libvirt.
@@ -71,14 +73,17 @@ module Pretend
       end
     end
 
-    def wait_for_ready(_seconds) = execute("true") { nil }
+    def ready? = true
 
     def upload(from, to)
-      Pretend.allowed { Open3.capture2e(*SSH, @name, "cat >#{to}", stdin_data: File.binread(from), binmode: true) }
+      _, status = Pretend.allowed { Open3.capture2e(*SSH, @name, "cat >#{to}", stdin_data: File.binread(from), binmode: true) }
+      raise Error, "#{@name}: the upload failed" unless status.success?
     end
 
     def download(from, to)
-      Pretend.allowed { File.binwrite(to, Open3.capture2(*SSH, @name, "cat #{from}", binmode: true)[0]) }
+      bytes, status = Pretend.allowed { Open3.capture2(*SSH, @name, "cat #{from}", binmode: true) }
+      File.binwrite(to, bytes)
+      raise Error, "#{@name}: the download failed" unless status.success?
     end
   end
 
@@ -91,6 +96,9 @@ module Pretend
     def state = Struct.new(:id).new(id && !data_dir.join("off").exist? ? :running : :poweroff)
     def local_data_path = FOLDER
     def data_dir = FOLDER.join("machines", name.to_s, "pretend")
+    def config = Vagrant::ROOT.machines.find { |machine| machine.name == name.to_s }
+    def guest = self
+    def capability(what, value) = detail("#{what} #{JSON.generate(value)}")
     def ui = self
     def detail(line) = puts("    #{name}: #{line}")
     alias_method :warn, :detail
@@ -115,6 +123,7 @@ module Pretend
     first.write("there")
     machine.provisions.each do |_, type, run, config|
       provisioner = PROVISIONERS.fetch(type).new(there, config)
+      provisioner.configure(nil)
       if command == "destroy"
         provisioner.cleanup
       elsif fresh || run == "always" || command == "provision"
@@ -178,6 +187,7 @@ module Vagrant
   end
 
   def self.plugin(_version, kind = nil) = { nil => Plugin, config: Class.new, provisioner: Provisioner }.fetch(kind)
+  def self.has_plugin?(_name) = false
   def self.configure(_version) = yield(ROOT)
 end
 
@@ -193,12 +203,11 @@ when "provision"
 when "destroy"
   machines.reverse_each { |machine| Pretend.run(machine, command) }
 else
-  machines.flat_map(&:provisions).each { |_, type, _, config| Pretend::PROVISIONERS.fetch(type).new(nil, config).configure(nil) }
   Thread.report_on_exception = false
   failed = machines.map { |machine| Thread.new { Pretend.run(machine, command) } }.filter_map do |thread|
     thread.join && nil
   rescue StandardError => e
-    e.full_message(highlight: false, order: :top).lines.first(4).join
+    e.is_a?(Vagrant::Errors::VagrantError) ? "#{e.error_message}\n" : e.full_message(highlight: false, order: :top).lines.first(4).join
   end
   abort failed.join unless failed.empty?
 end
