@@ -35,6 +35,10 @@ image_kernel+=" preempt=none cryptomgr.notests module_blacklist=kvm,kvm_amd,evde
 image_grub_sector=2048
 image_root_sector=262144
 
+# Debian's boot configuration finds the root by these.
+image_partition_id=7e400000-0000-4000-8000-000000000001
+image_file_system_id=7e400000-0000-4000-8000-000000000002
+
 # Starting a program costs an emulated machine a tenth of a second or more. Vagrant gives two dozen commands to a machine, each
 # to a login shell in sudo in a login shell.
 image_speed_up_commands() {
@@ -106,11 +110,15 @@ image_configure() {
     chroot "$root" grub-mkimage --format i386-pc --output /boot/grub/core.img --prefix '(hd0,gpt1)/boot/grub' \
         biosdisk part_gpt ext2 normal linux || return
 
-    : >"$root/etc/hostname"
-    : >"$root/etc/machine-id"
+    image_forget_identity "$root"
     echo '127.0.0.1 localhost' >"$root/etc/hosts"
-    rm -rf "$root"/etc/ssh/ssh_host_* "$root"/var/lib/dbus/machine-id "$root"/var/cache/apt/archives/*.deb \
-        "$root"/usr/share/{doc,man,locale}/*
+    rm -rf "$root"/var/cache/apt/archives/*.deb "$root"/usr/share/{doc,man,locale}/*
+}
+
+image_forget_identity() {
+    : >"$1/etc/hostname"
+    : >"$1/etc/machine-id"
+    rm -f "$1"/etc/ssh/ssh_host_* "$1"/var/lib/dbus/machine-id
 }
 
 # image_put DISK OFFSET: write the standard input into DISK at that byte.
@@ -128,9 +136,9 @@ image_disk() {
 label: gpt
 ${disk}14 : start=$image_grub_sector, size=6144, type="BIOS boot"
 ${disk}15 : start=8192, size=253952, type="EFI System"
-${disk}1 : start=$image_root_sector, size=$sectors, type="Linux root (x86-64)"
+${disk}1 : start=$image_root_sector, size=$sectors, type="Linux root (x86-64)", uuid=$image_partition_id
 TABLE
-    mkfs.ext4 -q -F -d "$root" -E "offset=$((image_root_sector * 512))" "$disk" "$((sectors / 2))k" || return
+    mkfs.ext4 -q -F -U "$image_file_system_id" -d "$root" -E "offset=$((image_root_sector * 512))" "$disk" "$((sectors / 2))k" || return
 
     head -c 440 "$root/usr/lib/grub/i386-pc/boot.img" | image_put "$disk" 0 &&
         image_sector_number "$image_grub_sector" | image_put "$disk" 92 &&
@@ -138,18 +146,17 @@ TABLE
         image_sector_number $((image_grub_sector + 1)) | image_put "$disk" $((core + 500))
 }
 
-image_make() (
-    local include folder work=$image_cache/making
-    include=$image_packages,$(root_depends "$@")
-    folder=$image_cache/$(cat tests/machines/vagrant/image.bash tests/machines/packages/root.bash <(echo "$include") | sha256sum | cut -c 1-12)
+# image_cached KEY COMMAND...: print the folder of the image whose root file system `COMMAND... FOLDER` makes, once for each KEY.
+image_cached() (
+    local folder work=$image_cache/making
+    folder=$image_cache/$(cat tests/machines/vagrant/image.bash tests/machines/packages/root.bash - <<<"$1" | sha256sum | cut -c 1-12)
     mkdir -p "$image_cache" && exec 9>"$image_cache.lock" && flock 9 || return
 
     if [ ! -d "$folder" ]; then
         rm -rf --one-file-system "$work"
         mkdir -p "$work/published"
         {
-            root_make "$work/root" "$include" trixie && image_configure "$work/root" && image_initrd "$work/root" "$work/initrd" &&
-                image_disk "$work/root" "$work/disk" &&
+            "${@:2}" "$work/root" && image_disk "$work/root" "$work/disk" &&
                 qemu-img convert -c -f raw -O qcow2 -o compat=1.1 "$work/disk" "$work/published/$image_name" &&
                 (cd "$work/published" && sha512sum "$image_name" >SHA512SUMS) && mv "$work/published" "$folder"
         } >&2 || return
@@ -158,3 +165,12 @@ image_make() (
 
     echo "$folder"
 )
+
+# image_root INCLUDE FOLDER
+image_root() { root_make "$2" "$1" trixie && image_configure "$2" && image_initrd "$2" "$2.initrd"; }
+
+image_make() {
+    local include
+    include=$image_packages,$(root_depends "$@")
+    image_cached "$include" image_root "$include"
+}
