@@ -1,6 +1,7 @@
-# interrupt: a Vagrantfile for Vagrant's home that interrupts `vagrant up` at the first step that it has not interrupted yet. A step
-# is a command on the machine, at its end and at each line that it prints. Each is interrupted twice: by the power cut of the
-# container, and as by two presses of Ctrl-C, after which the command goes on alone.
+# interrupt: a Vagrantfile for Vagrant's home that interrupts `vagrant up` at the first step that it has not interrupted yet.
+#
+# It ends Vagrant as two presses of Ctrl-C do, after each command of the provisioner. A script is also interrupted when it has begun,
+# and at each sentence that it prints: once by the power cut of the container, and once by Ctrl-C, after which it goes on alone.
 #
 #   INTERRUPTED   the file that lists the interruptions so far; without it, nothing is interrupted
 
@@ -8,27 +9,32 @@ require Vagrant.source_root.join("plugins/communicators/ssh/communicator").to_s
 
 module Interrupting
   POWER = File.join(Dir.pwd, "deploy/vagrant/power")
+  SCRIPT = %r{\A\S*rehome/(provision|start)\b}
 
-  def execute(command, options = nil)
-    status = super(command, options) do |type, text|
-      yield type, text if block_given?
-      interrupt("#{command[0, 30]} prints #{text[0, 12]}") if command.match?(/provision|start/) && text.match?(/\A[A-Z][a-z]+ /)
+  def execute(command, options = nil, &block)
+    return super unless %w[hear run].include?(caller_locations(1, 1).first.base_label)
+
+    script = command[SCRIPT]
+    status = super(script ? "echo It begins. && #{command}" : command, options) do |type, text|
+      block&.call(type, text)
+      interrupt("#{script} prints #{text[0, 12]}", %w[power Ctrl-C]) if script && text.match?(/\A[A-Z][a-z]+ /)
     end
 
-    interrupt(command)
+    interrupt(command, %w[Ctrl-C])
     status
   end
 
   private
 
-  def interrupt(step)
+  def interrupt(step, ways)
     done = File.readlines(ENV["INTERRUPTED"], chomp: true)
-    step = step.strip.gsub(/\s+/, " ").gsub(/\d+/, "N")[0, 60]
-    way = %w[power Ctrl-C].find { |name| !done.include?("#{name}: #{step}") }
-    return if way.nil? || @machine.provider.state.id != :running
+    step = step.strip.gsub(/\s+/, " ")[0, 40]
+    way = ways.find { |name| !done.include?("#{name}: #{step}") }
+    return if way.nil? || @cut
 
     File.write(ENV["INTERRUPTED"], "#{way}: #{step}\n", mode: "a")
-    way == "power" ? system(POWER, "off", @machine.name.to_s, exception: true) : exit!(1)
+    exit!(1) if way == "Ctrl-C"
+    @cut = system(POWER, "off", @machine.name.to_s, exception: true)
   end
 end
 
