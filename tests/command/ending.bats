@@ -118,6 +118,19 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
     [[ "$(wc -l <events)" -le 15 && "$(grep -c SEP000000000059 events)" = "$(wc -l <events)" ]]
 }
 
+@test "a wrong read blames no node, and its command shows the last writes and reads of that key" {
+    listing "$crash"
+    play --quiet
+    key=$(sqlite3 "my run/run.db" "UPDATE event SET value2 = 999999 WHERE rowid = (SELECT max(rowid) FROM event
+        WHERE kind = 'read_answered' AND value2 > 0) RETURNING text")
+    run -1 "$REHOME" check "my run"
+    [[ "${lines[1]}" == "REG-3: "*"; before that, at "*" confirmed "* && "${lines[1]}" != *"The first case was at "* ]]
+
+    follow evidence >events
+    [ "$(grep -cF "$key" events)" = 15 ]
+    tail -n 2 events | grep read_answered
+}
+
 @test "phones, agents, callers and records get a line each that fits 80 columns, with those that were dropped and cut" {
     run -0 --separate-stderr "$REHOME" scenario run subscriber-fails --topology small --backend sim --seed 1 --quiet --report run
     dropped=$(sqlite3 run/run.db "SELECT count(*) FROM leg WHERE device LIKE 'gw%' AND reason = 'dropped_in_setup'")

@@ -14,7 +14,7 @@
 
 #define BEFORE_ALL    (-1) /* the call of an operation that is not recorded */
 #define CONTENT_LEN   128
-#define ANSWERS_SHOWN 4
+#define ANSWERS_SHOWN 2 /* of the writes, and as many of the reads */
 
 /* Either event may be NULL. */
 struct request {
@@ -289,21 +289,24 @@ static uint64_t written_by(const struct key_history *k, const struct event *answ
 static void add_answers(const struct key_history *k, const struct event *wrong,
                         char text[CHECK_OBSERVED_LEN])
 {
-    const struct event *e = wrong;
-    for (int n = 0; n < ANSWERS_SHOWN && e > k->h->events;) {
+    int reads = 0, writes = 0;
+    for (const struct event *e = wrong; e > k->h->events && reads + writes < 2 * ANSWERS_SHOWN;) {
         e--;
-        if (!is_answer(e) || e->reason != REASON_NONE || strcmp(e->text, wrong->text) != 0) {
+        const bool is_read = e->kind == EVENT_READ_ANSWERED;
+        int *shown = is_read ? &reads : &writes;
+        if (!is_answer(e) || e->reason != REASON_NONE || *shown == ANSWERS_SHOWN ||
+            strcmp(e->text, wrong->text) != 0) {
             continue;
         }
+        ++*shown;
 
         const size_t used = strlen(text);
         const char *node = topology_name(k->h->topology, e->peer);
-        const bool is_read = e->kind == EVENT_READ_ANSWERED;
         char content[CONTENT_LEN];
         describe_content(k, is_read ? (uint64_t)event_read_answered_content(e) : written_by(k, e),
                          content);
         snprintf(text + used, CHECK_OBSERVED_LEN - used, "%s at %+.3f s %s %s %s",
-                 n++ == 0 ? "; before that," : ",", seconds(k->h, e), node,
+                 reads + writes == 1 ? "; before that," : ",", seconds(k->h, e), node,
                  is_read ? "found" : "confirmed",
                  !is_read && written_by(k, e) == 0 ? "a deletion" : content);
     }
