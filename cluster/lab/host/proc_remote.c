@@ -233,14 +233,14 @@ const char *proc_remote_unreached_text(const struct cluster *c, uint64_t procs,
                                        char ret[PROC_REMOTE_TEXT_LEN])
 {
     char names[DESIGN_NAMES_LEN];
-    const char *why = NULL;
+    const char *why = "";
     uint32_t n = 0;
     PROC_SET_EACH (id, procs) {
         if (n++ == 0) {
             why = machines_why_silent(c, id);
         }
     }
-    ASSERT(why != NULL);
+    ASSERT(n > 0);
 
     snprintf(ret, PROC_REMOTE_TEXT_LEN, "%s %s not reached by ssh (%s)",
              design_names(&c->topology, procs, " and ", names), plural_of(n, "is", "are"), why);

@@ -47,6 +47,7 @@ nothing_is_tuned_and_the_memory_suffices() {
         free -m
         [ "$(df --output=size --block-size=G / | tr -dc 0-9)" -ge 15 ]
         [ -n "$XDG_SESSION_ID" ]
+        [ -e /var/lib/systemd/linger/vagrant ]
         systemctl is-active systemd-logind systemd-udevd systemd-resolved
         grep -x "oom_kill 0" /proc/vmstat'
 }
