@@ -89,7 +89,7 @@ sanitized_cases() { REHOME=$PWD/build/dev/cluster/command/rehome tests/sim/regre
 procedures() { tests/sim/procedures/run "1..${long:+2}10"; }
 harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 10; }
 
-# Together these have every site, backend and kind of step. On release 1.3.0, the seeds 7 and 500 lose a write.
+# Together these have every site and backend, and most kinds of step.
 sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
 
 # Together these have keys, reads, a restore, an edit and a recovery. Against 1.3.0, release 1.4.0 loses a forward in seed 31.
