@@ -11,6 +11,7 @@ from sites import FORWARDED
 USAGE = 64
 NOT_REACHED = 69
 BUG = 70
+EXISTS = 73
 TIMED_OUT = 75
 CONFIGURATION = 78
 INTERRUPTED = 130
@@ -184,7 +185,9 @@ class Properties:
 
         typed = " ".join(result.words)
         if before.get("healthy") and not before["faults"] and result.words[0] not in KEYS:
-            self.note_outcome(f"`{typed}` succeeds on a healthy cluster", result.code == 0, f"exit {result.code}: {result.err}")
+            # Whether a node "leads already" depends on the last election.
+            succeeds = result.code == 0 or (result.code == EXISTS and "already" in result.err)
+            self.note_outcome(f"`{typed}` succeeds on a healthy cluster", succeeds, f"exit {result.code}: {result.err}")
         if result.code <= 0:
             return
 
