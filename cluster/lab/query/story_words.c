@@ -491,6 +491,13 @@ static bool fault(struct story *s, const struct event *e)
     return put(s, "%s: %s of the network", what, e->text);
 }
 
+static bool media_end(struct story *s, const struct event *e)
+{
+    return put(s, "%s got %lld datagrams of media; longest gap %lld ms", name_of(s, e->device).text,
+               (long long)event_media_end_datagrams(e),
+               (long long)event_media_end_longest_gap(e) / 1000);
+}
+
 bool story_words(struct story *s, const struct event *e)
 {
     const char *proc = proc_of(s, e->proc);
@@ -504,9 +511,7 @@ bool story_words(struct story *s, const struct event *e)
     case EVENT_CALL_END:
         return call_end(s, e);
     case EVENT_MEDIA_END:
-        return put(s, "%s got %lld datagrams of media; longest gap %lld ms",
-                   name_of(s, e->device).text, (long long)event_media_end_datagrams(e),
-                   (long long)event_media_end_longest_gap(e) / 1000);
+        return media_end(s, e);
     case EVENT_SIP_RECEIVED:
     case EVENT_SIP_SENT:
         return sip_message(s, e);

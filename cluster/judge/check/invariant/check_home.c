@@ -182,6 +182,25 @@ static int64_t due_from(const struct history *h, struct device_id id,
     return free_to_go(h, id, idle, h->topology->timers.home_bound.us);
 }
 
+/* Count a device that had to register elsewhere within `bound` of the time `from`. */
+static void count_due_move(const struct history *h, const struct history_outage *o,
+                           struct device_id id, int64_t from, int64_t bound, struct tally *t)
+{
+    const struct history_move *move = history_rehomed(h, id, o->from);
+
+    t->expected++;
+    if (move != NULL && move->at <= from + bound) {
+        t->moved++;
+        t->slowest = max(t->slowest, move->at - from);
+    } else if (stayed(h, id, o, from + bound)) {
+        t->moved++;
+    } else {
+        check_expect(&t->missing, (struct check_example){.at_us = from + bound, .device = id},
+                     "a device should be at a backup after %lld ms, but was at %s",
+                     (long long)(bound / MS), server_name(h, id, from + bound));
+    }
+}
+
 /* Count the devices of a failed CallManager that had to register elsewhere within the bound, and
  * those that did. If the run ended within the bound, they count only if all had moved by then. */
 static void count_failovers(const struct history *h, const struct history_outage *o,
@@ -226,27 +245,17 @@ static void count_failovers(const struct history *h, const struct history_outage
             continue;
         }
 
-        const struct history_move *move = history_rehomed(h, id, o->from);
-        if (from + bound > h->end_us) {
-            if (move != NULL) {
-                early++;
-                slowest = max(slowest, move->at - from);
-            } else {
-                on_the_way++;
-            }
+        if (from + bound <= h->end_us) {
+            count_due_move(h, o, id, from, bound, t);
             continue;
         }
 
-        t->expected++;
-        if (move != NULL && move->at <= from + bound) {
-            t->moved++;
-            t->slowest = max(t->slowest, move->at - from);
-        } else if (stayed(h, id, o, from + bound)) {
-            t->moved++;
+        const struct history_move *move = history_rehomed(h, id, o->from);
+        if (move != NULL) {
+            early++;
+            slowest = max(slowest, move->at - from);
         } else {
-            check_expect(&t->missing, (struct check_example){.at_us = from + bound, .device = id},
-                         "a device should be at a backup after %lld ms, but was at %s",
-                         (long long)(bound / MS), server_name(h, id, from + bound));
+            on_the_way++;
         }
     }
 
