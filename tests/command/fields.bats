@@ -71,12 +71,14 @@ events() {
 }
 
 @test "fields: supplied scenarios pass on a fickle site" {
+    passes() { "$REHOME" sim --scenario "$1" --topology site.yaml --seeds "$2" --quiet --json | jq_true '.verdict == "pass"'; }
+
     fickle_site 50
-    "$REHOME" sim --scenario callmanager-fails --topology site.yaml --seeds 2 --quiet
+    passes callmanager-fails 2
 
     fickle_site 100
-    "$REHOME" sim --scenario subscriber-fails --topology site.yaml --seeds 1 --quiet
-    "$REHOME" sim --scenario visible-cut --topology site.yaml --seeds 1 --quiet
+    passes subscriber-fails 1
+    passes visible-cut 1
 }
 
 @test "fields: a step that cannot succeed still fails on a fickle site" {
