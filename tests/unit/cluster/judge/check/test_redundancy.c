@@ -76,7 +76,7 @@ static void expect(const char *words)
     const bool late = redundancy_report(&good, &result);
     history_free(&good);
 
-    if (late != (words != NULL) || (late && strstr(result.observed, words) == NULL)) {
+    if (late != (words != NULL) || (words != NULL && strstr(result.observed, words) == NULL)) {
         fail_msg("wanted '%s', but got '%s'", words != NULL ? words : "", result.observed);
     }
 }
