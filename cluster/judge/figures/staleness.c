@@ -2,6 +2,8 @@
 
 #include "node/base/memory.h"
 
+#include <stdio.h>
+
 /* `keys_n` if the key has no write yet. */
 static size_t find_key(const struct staleness *s, const char *key)
 {
@@ -47,18 +49,24 @@ void staleness_add(struct staleness *s, const struct request *write)
     k->writes[k->n++] = *write;
 }
 
-/* The place of the first write whose entry comes after the index. */
-static size_t first_after(const struct staleness_key *k, uint32_t index)
+bool staleness_misses(const struct request *read, uint32_t write_index)
+{
+    return read->kind != REQUEST_WRITE && request_outcome(read) == REQUEST_SUCCEEDED &&
+           read->index < write_index;
+}
+
+/* The place of the first write that the read has not seen. */
+static size_t first_unseen(const struct staleness_key *k, const struct request *read)
 {
     size_t low = 0;
     size_t high = k->n;
 
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
-        if (k->writes[middle].index <= index) {
-            low = middle + 1;
-        } else {
+        if (staleness_misses(read, k->writes[middle].index)) {
             high = middle;
+        } else {
+            low = middle + 1;
         }
     }
     return low;
@@ -81,7 +89,7 @@ struct staleness_found staleness_judge(const struct staleness *s, struct request
         found.newest = &k->writes[before - 1];
     }
 
-    const size_t unseen = first_after(k, read->index);
+    const size_t unseen = first_unseen(k, read);
     if (unseen < before) {
         found.missed = &k->writes[unseen];
         read->stale_us = read->asked_us - found.missed->answered_us;
@@ -95,4 +103,47 @@ void staleness_deinit(struct staleness *s)
         free(s->keys[i].writes);
     }
     memset(s, 0, sizeof *s);
+}
+
+/* -- Views. -- */
+
+void staleness_newest_take(struct staleness_newest *s, const struct event *e)
+{
+    const bool answers = e->kind == EVENT_FORWARD_ANSWERED || e->kind == EVENT_WRITE_ANSWERED;
+    if (!answers || e->reason != REASON_NONE) {
+        return;
+    }
+
+    struct staleness_write write = {.index = e->epoch};
+    const int length = (int)strcspn(e->text, "=");
+    snprintf(write.key, sizeof write.key, "%.*s", length, e->text);
+    if (e->text[length] == '=') {
+        snprintf(write.value, sizeof write.value, "%.*s", NUMBER_LEN - 1, e->text + length + 1);
+    }
+
+    /* Its key's place, or else the one with the lowest index, which a free place has. */
+    struct staleness_write *place = s->of;
+    for (struct staleness_write *w = s->of; w < s->of + STALENESS_NEWEST_MAX; w++) {
+        if (strcmp(w->key, write.key) == 0) {
+            place = w;
+            break;
+        }
+        if (w->index < place->index) {
+            place = w;
+        }
+    }
+
+    if (write.index >= place->index) {
+        *place = write;
+    }
+}
+
+struct staleness_write staleness_newest_of(const struct staleness_newest *s, const char *key)
+{
+    for (const struct staleness_write *w = s->of; w < s->of + STALENESS_NEWEST_MAX; w++) {
+        if (strcmp(w->key, key) == 0) {
+            return *w;
+        }
+    }
+    return (struct staleness_write){.index = 0};
 }

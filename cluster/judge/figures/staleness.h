@@ -37,4 +37,26 @@ void staleness_add(struct staleness *s, const struct request *write);
 struct staleness_found staleness_judge(const struct staleness *s, struct request *read);
 void staleness_deinit(struct staleness *s);
 
+/* -- The same question for a view, which is copied and so owns no memory. -- */
+
+#define STALENESS_NEWEST_MAX 32 /* keys; the one that was written longest ago is forgotten */
+
+/* The newest acknowledged write of a key. A read that has seen it has seen all earlier ones. */
+struct staleness_write {
+    char key[NUMBER_LEN];
+    char value[NUMBER_LEN]; /* "": a deletion, or a write of the workload */
+    uint32_t index;         /* 0: the key has no write */
+};
+
+/* Begins as all zero. */
+struct staleness_newest {
+    struct staleness_write of[STALENESS_NEWEST_MAX];
+};
+
+void staleness_newest_take(struct staleness_newest *s, const struct event *e);
+/* Call it when a read of the key begins. */
+struct staleness_write staleness_newest_of(const struct staleness_newest *s, const char *key);
+/* Whether the read has succeeded without seeing the write with that index. */
+bool staleness_misses(const struct request *read, uint32_t write_index);
+
 #endif

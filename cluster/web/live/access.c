@@ -20,7 +20,7 @@ static const struct access_command commands[] = {
     {"raft snapshot WORD --no-wait", ACCESS_BREAK, true},
     {"raft add WORD --no-wait", ACCESS_BREAK, true},
     {"raft remove WORD --no-wait", ACCESS_BREAK, true},
-    {"forward WORD off --node WORD --no-wait", ACCESS_BREAK, true},
+    {"forward WORD WORD --node WORD --no-wait", ACCESS_BREAK, true},
     {"forward WORD --node WORD --read WORD", ACCESS_BREAK, true}, /* it may add to the log */
     {"phone WORD register", ACCESS_BREAK, true},
     {"heal --no-wait", ACCESS_BREAK, true},

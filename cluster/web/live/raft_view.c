@@ -1,12 +1,15 @@
 #include "cluster/web/live/raft_view.h"
 
 #include "cluster/judge/recording/json_text.h"
+#include "node/base/minmax.h"
+#include "node/base/number.h"
 #include "node/base/proc_set.h"
 #include "proto/entry_words.h"
 
 #include <stdio.h>
 
 #define FOLLOW_US 5000000 /* after this time without an answer, another phone is followed */
+#define VALUE_MAX UINT64_C(999999999999999) /* the page counts exactly up to this */
 
 /* -- Events. -- */
 
@@ -90,19 +93,31 @@ static bool take_registration(struct raft_view_registration *r, const struct sit
     return e->kind != EVENT_REGISTER_REFUSED;
 }
 
+static void add_request(struct raft_view *v, const struct request *asked)
+{
+    if (v->requests_n == RAFT_VIEW_REQUESTS) {
+        memmove(v->requests, v->requests + 1, --v->requests_n * sizeof *v->requests);
+    }
+    v->requests[v->requests_n++] =
+        (struct raft_view_request){*asked, staleness_newest_of(&v->written, asked->key)};
+
+    uint64_t value = 0;
+    if (number_read(asked->value, VALUE_MAX, &value)) {
+        v->highest_value = max(v->highest_value, value);
+    }
+}
+
 static void take_forward(struct raft_view *v, const struct event *e)
 {
     struct request asked;
     if (request_ask(e, &asked) && asked.by_hand) {
-        if (v->requests_n == RAFT_VIEW_REQUESTS) {
-            memmove(v->requests, v->requests + 1, --v->requests_n * sizeof asked);
-        }
-        v->requests[v->requests_n++] = asked;
+        add_request(v, &asked);
     }
 
     for (uint32_t i = 0; i < v->requests_n && request_is_answer(e); i++) {
-        (void)request_answer(&v->requests[i], e);
+        (void)request_answer(&v->requests[i].request, e);
     }
+    staleness_newest_take(&v->written, e);
 }
 
 bool raft_view_take(struct raft_view *v, const struct site_state *site, const struct event *e)
@@ -234,14 +249,18 @@ static json_t *requests_json(const struct raft_view *v, const struct topology *t
                                            [REQUEST_UNKNOWN] = "unknown"};
 
     json_t *all = json_array();
-    for (const struct request *r = v->requests; r < v->requests + v->requests_n; r++) {
+    for (uint32_t i = 0; i < v->requests_n; i++) {
+        const struct request *r = &v->requests[i].request;
+        const struct staleness_write *newest = &v->requests[i].newest;
+        const bool stale = staleness_misses(r, newest->index);
         const int64_t answered_us = r->answered_us != REQUEST_NEVER ? r->answered_us : 0;
         json_array_append_new(
             all,
-            json_pack("{s:s, s:s, s:o, s:o, s:I, s:o, s:s}", "kind", kinds[r->kind], "node",
-                      topology_name(t, r->node), "number", json_text_of(r->key), "value",
+            json_pack("{s:s, s:s, s:o, s:o, s:I, s:o, s:s, s:b, s:o}", "kind", kinds[r->kind],
+                      "node", topology_name(t, r->node), "number", json_text_of(r->key), "value",
                       json_text_of(r->value), "asked_us", (json_int_t)r->asked_us, "answered_us",
-                      number_or_null(answered_us), "outcome", outcomes[request_outcome(r)]));
+                      number_or_null(answered_us), "outcome", outcomes[request_outcome(r)], "stale",
+                      (int)stale, "missed", json_text_of(stale ? newest->value : "")));
     }
     return all;
 }
@@ -261,9 +280,9 @@ json_t *raft_view_json(const struct raft_view *v, const struct site_state *site)
     }
 
     const struct raft_logs_difference difference = raft_logs_compare(&v->logs, site);
-    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:o}", "nodes", nodes, "entries",
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:I, s:I, s:o}", "nodes", nodes, "entries",
                      contents_json(&v->logs), "differs_at", number_or_null(difference.any),
                      "conflict_at", number_or_null(difference.conflict), "registration",
-                     registration_json(v, site), "requests", requests_json(v, t), "step_us",
-                     (json_int_t)v->step_us, "step", step);
+                     registration_json(v, site), "requests", requests_json(v, t), "highest_value",
+                     (json_int_t)v->highest_value, "step_us", (json_int_t)v->step_us, "step", step);
 }

@@ -4,7 +4,7 @@
 #ifndef CLUSTER_WEB_LIVE_RAFT_VIEW_H
 #define CLUSTER_WEB_LIVE_RAFT_VIEW_H
 
-#include "cluster/judge/figures/request.h"
+#include "cluster/judge/figures/staleness.h"
 #include "cluster/web/live/raft_logs.h"
 
 #include <jansson.h>
@@ -30,13 +30,20 @@ struct raft_view_registration {
     bool provisional; /* its node has answered without a commit */
 };
 
+struct raft_view_request {
+    struct request request;
+    struct staleness_write newest; /* of its key, when it began */
+};
+
 /* All zero at first. */
 struct raft_view {
     struct raft_logs logs;
     struct raft_view_node nodes[NODES_MAX + 1]; /* by proc.v */
     struct raft_view_registration registration;
-    struct request requests[RAFT_VIEW_REQUESTS]; /* the last writes and reads by hand */
+    struct raft_view_request requests[RAFT_VIEW_REQUESTS]; /* the last writes and reads by hand */
     uint32_t requests_n;
+    struct staleness_newest written;
+    uint64_t highest_value; /* that was written by hand, so that the page can write a new one */
     int64_t step_us;
     char step[RAFT_VIEW_STEP_MAX][RAFT_VIEW_STEP_LEN];
     uint32_t step_n;

@@ -77,20 +77,24 @@ test("clicks alone cause a split vote, and the saved file plays to the same dige
 
 test("a user writes, and reads the old value at a server that is cut off, and the new one at another", () =>
   classroom([], async (tools) => {
-    const { sees } = tools;
+    const { page } = tools;
     const { stepUntil, on, withRole } = handsOf(tools);
     const [leader] = await withRole("leader");
     const [cutOff, other] = await withRole("follower");
+    const row = (tone, hasText) => page.locator(`.requests .${tone}`, { hasText }).waitFor();
 
+    await on(leader, "Write");
+    await on(cutOff, "Linearizable read");
+    await stepUntil("event", `${cutOff} answers a linearizable read`);
     await on(cutOff, "Isolate");
     await on(leader, "Write");
     await stepUntil("event", `${leader} answers a write`);
     await on(cutOff, "Local read");
-    await sees(`Read 1012 (local) at ${cutOff}: no forward`);
+    await row("fail", `Read 1001 (local) at ${cutOff}: 21, at once. Stale: it missed 22`);
 
     await on(other, "Linearizable read");
     await stepUntil("event", `${other} answers a linearizable read`);
-    await sees(`Read 1012 (linearizable) at ${other}: 1001`);
+    await row("pass", `Read 1001 (linearizable) at ${other}: 22`);
     await saveAndReplay(tools);
   }));
 
@@ -126,7 +130,7 @@ test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it
     await stepUntil("event", `${third} drops 1 uncommitted entry from index ${index}`);
     await page.locator(".log del").waitFor();
     await page.locator(".log td.conflict").nth(["pub", "sub1", "sub2"].indexOf(first)).hover();
-    await sees(/Entry \d+ of term \d+ at \w+, on its disk, not known to be committed: calls to 1012/);
+    await sees(/Entry \d+ of term \d+ at \w+, on its disk, not known to be committed: calls to 1001/);
 
     await saveAndReplay(tools);
   }));

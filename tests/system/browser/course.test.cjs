@@ -119,3 +119,23 @@ test("the full view of a cut draws the links within each side, and each broken l
       assert.equal(await page.locator(".mesh .severed").count(), 6);
     });
   }));
+
+test("the lesson on reads marks the stale ones, and shows two leaders with their terms", () =>
+  withNewCourse(async (file) => {
+    await offline(`${pathToFileURL(file).href}#run=stale-read&step=3`, async ({ page, sees }) => {
+      const rows = (tone) => page.locator(`.requests .${tone}`).allTextContents();
+      await sees("step 3 of");
+      await sees("Stale: it missed 21");
+      assert.deepEqual(await rows("fail"), ["Read 1001 (local) at S2: no forward, at once. Stale: it missed 21"]);
+      assert.equal(await page.locator(".machine", { hasText: "term" }).count(), 0);
+
+      await page.goto(`${pathToFileURL(file).href}#run=stale-read&step=7`);
+      await sees("Stale: it missed 22");
+      const leaders = await page.locator(".machine.is-leader").allTextContents();
+      assert.deepEqual(leaders, ["S1leaderterm 2holds: 21", "S2leaderterm 3holds: 22"]);
+
+      await page.keyboard.press("ArrowRight");
+      await page.locator(".requests .inconclusive", { hasText: "refused" }).waitFor();
+      assert.equal((await rows("fail")).length, 1);
+    });
+  }));

@@ -76,7 +76,7 @@ test("on real processes the Raft view writes, times out, takes a snapshot and ad
     await press("Time out");
     await sees("no: I hear a leader");
     await press("Write");
-    await page.locator('.log td[title$="calls to 1001 go to 1001"]').nth(2).waitFor();
+    await page.locator('.log td[title$="calls to 1001 go to 21"]').nth(2).waitFor();
     await press("Register");
     await sees("Phone 1001 asks sub1");
     await sees("Registered, after");
@@ -86,6 +86,28 @@ test("on real processes the Raft view writes, times out, takes a snapshot and ad
     await page.getByRole("button", { name: /^sub3: follower/ }).waitFor();
     assert.equal(rehome("raft").nodes[3].member, "voter");
   }));
+
+test("on real processes clicks alone give a stale and a refused read", { skip: process.getuid() !== 0 }, () =>
+  stage(["--topology", "classroom", "--backend", "netns"], async ({ page, rehome, press, strike }) => {
+    const row = (tone, hasText) => page.locator(`.requests .${tone}`, { hasText }).waitFor();
+    if (rehome("raft").nodes[1].state !== "leader") rehome("raft", "transfer", "sub1");
+    await page.getByRole("link", { name: "Raft" }).click();
+
+    await strike("sub1", "Write");
+    await row("pass", "Write 21 for 1001 at sub1: acknowledged");
+    await strike("pub", "Linearizable read");
+    await row("pass", "Read 1001 (linearizable) at pub: 21");
+    await press("Cut");
+    await page.getByRole("button", { name: /^pub: unreachable/ }).waitFor();
+    await strike("sub1", "Write");
+    await row("pass", "Write 22 for 1001 at sub1: acknowledged");
+
+    await strike("pub", "Local read");
+    await row("fail", /Read 1001 \(local\) at pub: 21, .* Stale: it missed 22/);
+    await press("Linearizable read");
+    await row("inconclusive", "Read 1001 (linearizable) at pub: refused");
+  }),
+);
 
 test("with two controller sides a record links to its call, and its disposition is shown as text", () =>
   stage(

@@ -27,7 +27,11 @@ export function stepOf(words: string[]): Step {
     case "partition":
       return { step: "cut", sides: first, one_way: words.includes("--one-way"), ...(net && { net }) };
     case "forward":
-      return { step: read ? "read" : "write", target: option("--node") ?? "", ...(read && { read }) };
+      return {
+        ...(read ? { step: "read", read } : { step: "write", value: second }),
+        target: option("--node") ?? "",
+        number: first,
+      };
     case "phone":
       return { step: "register" };
     case "raft":

@@ -203,6 +203,10 @@ export interface ForwardRequest {
   asked_us: number;
   answered_us: number | null;
   outcome: "succeeded" | "refused" | "unknown";
+  /** A read that has missed a write that was acknowledged before it began. */
+  stale: boolean;
+  /** The value of the newest such write; empty if it has none to show. */
+  missed: string;
 }
 
 export interface RaftView {
@@ -217,6 +221,8 @@ export interface RaftView {
   registration: Registration | null;
   /** The last few, oldest first. */
   requests: ForwardRequest[];
+  /** The highest number that a user or a step has written; 0 if none. */
+  highest_value: number;
   /** The latest moment at which Raft did something, in sentences. */
   step_us: number;
   step: string[];

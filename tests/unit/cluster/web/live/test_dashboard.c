@@ -3,6 +3,8 @@
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
+
 enum { PUB = 1, SUB1, SUB2, PGA, PGB, ICMA, FLEET, GUEST = PROCS_MAX + 1 };
 
 static struct topology topology;
@@ -119,4 +121,78 @@ TEST_WITH(test_dashboard__an_agent_whom_both_sides_log_out_counts_once, set_up, 
         happens(PGB, logout);
         assert_string_equal(newest(), "1 agent got logged out when the phone left its server");
     }
+}
+
+static void logs_forward(enum event_kind kind, int64_t request, const char *text, uint32_t index)
+{
+    struct event e = {.kind = kind, .value = request, .epoch = index};
+    snprintf(e.text, sizeof e.text, "%s", text);
+    happens(SUB1, e);
+}
+
+static void writes(const char *text, uint32_t index)
+{
+    logs_forward(EVENT_FORWARD_ASKED, 1000 + index, text, 0);
+    logs_forward(EVENT_FORWARD_ANSWERED, 1000 + index, text, index);
+}
+
+/* Answer the last read. Returns what the page says that it missed, or "fresh". */
+static const char *answers_read(int64_t request, uint32_t index)
+{
+    static char missed[NUMBER_LEN];
+    logs_forward(EVENT_FORWARD_READ_ANSWERED, request, "1001=", index);
+
+    json_t *view = raft_view_json(&d->raft, &d->site);
+    const json_t *rows = json_object_get(view, "requests");
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const bool stale = json_is_true(json_object_get(row, "stale"));
+        if (strcmp(json_string_value(json_object_get(row, "kind")), "write") != 0) {
+            snprintf(missed, sizeof missed, "%s",
+                     stale ? json_string_value(json_object_get(row, "missed")) : "fresh");
+        }
+    }
+    json_decref(view);
+    return missed;
+}
+
+static const char *reads(int64_t request, uint32_t index)
+{
+    logs_forward(EVENT_FORWARD_READ_ASKED, request, "1001", 0);
+    return answers_read(request, index);
+}
+
+TEST_WITH(test_dashboard__a_read_is_stale_long_after_the_write_has_left_the_list, set_up, tear_down)
+{
+    writes("1001=21", 5);
+    writes("1001=22", 7);
+    writes("1002=9", 8);
+
+    for (int64_t request = 1; request <= RAFT_VIEW_REQUESTS + 1; request++) {
+        assert_string_equal(reads(request, 6), "22");
+    }
+    assert_string_equal(reads(9, 7), "fresh");
+    assert_int_equal(d->raft.highest_value, 22);
+}
+
+TEST_WITH(test_dashboard__a_read_may_miss_a_write_that_it_overlaps, set_up, tear_down)
+{
+    logs_forward(EVENT_FORWARD_READ_ASKED, 1, "1001", 0);
+    writes("1001=21", 5);
+    assert_string_equal(answers_read(1, 4), "fresh");
+}
+
+TEST_WITH(test_dashboard__a_read_can_miss_a_write_of_the_workload_among_many_keys, set_up,
+          tear_down)
+{
+    for (uint32_t index = 1; index <= 2 * STALENESS_NEWEST_MAX; index++) {
+        char text[NUMBER_LEN];
+        snprintf(text, sizeof text, "%u=7", index);
+        writes(text, index);
+    }
+
+    logs_forward(EVENT_WRITE_ANSWERED, 1, "1001", 100);
+    writes("1=8", 101);
+    assert_string_equal(reads(1, 99), "");
+    assert_string_equal(reads(2, 100), "fresh");
 }

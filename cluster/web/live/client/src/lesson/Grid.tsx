@@ -2,7 +2,7 @@
 import { termColour } from "../raft/nodes";
 import type { Place } from "./guide";
 import type { Marks } from "./marks";
-import { noteOf, roleOf } from "./Scene";
+import { hasRivals, noteOf, roleOf } from "./Scene";
 
 export function Grid({ place, marks: { columns, rows } }: { place: Place; marks: Marks }) {
   return (
@@ -20,6 +20,7 @@ export function Grid({ place, marks: { columns, rows } }: { place: Place; marks:
           <tr key={node.name} class={`is-${roleOf(place, node)}`}>
             <th>
               <b>{node.name}</b> {roleOf(place, node)}
+              {roleOf(place, node) === "leader" && hasRivals(place) && ` of term ${node.raft.term}`}
               <small>{noteOf(place, node)}</small>
             </th>
             {cells.map(({ box }, i) => (

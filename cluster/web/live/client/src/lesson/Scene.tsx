@@ -1,6 +1,6 @@
 // The servers of a lesson, large enough for a projector, with the phone and the messages in words.
 import { kindOf, progressOf } from "../raft/flight";
-import { type Node, timeLeft } from "../raft/nodes";
+import { type Node, nodesOf, timeLeft } from "../raft/nodes";
 import { along, type Point } from "../raft/Ring";
 import type { Place } from "./guide";
 import { appliedOf, type Marks, phoneOf } from "./marks";
@@ -33,10 +33,14 @@ export function noteOf(place: Place, node: Node): string {
   return `voted for ${node.voted_for === node.name ? "itself" : node.voted_for}`;
 }
 
+/** Two leaders are possible only in different terms, so a picture that has two must say those. */
+export const hasRivals = ({ frame }: Place) => nodesOf(frame).filter((node) => node.role === "leader").length > 1;
+
 function Server({ place, node, at: [x, y] }: { place: Place; node: Node; at: Point }) {
   const role = roleOf(place, node);
   const left = place.shows("timers") ? timeLeft(node, place.frame.at_us) : undefined;
-  const lines = [node.name, role, place.shows("terms") && `term ${node.raft.term}`].filter(Boolean);
+  const showsTerm = place.shows("terms") || (place.shows("roles") && hasRivals(place));
+  const lines = [node.name, role, showsTerm && `term ${node.raft.term}`].filter(Boolean);
   return (
     <g class={`machine is-${role}`} transform={`translate(${x} ${y})`}>
       <circle r={RADIUS - 4} />

@@ -1,4 +1,5 @@
 // What the user can do to the node or the message that was clicked.
+import { signal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { Action, whyNot } from "../Action";
 import { session } from "../api";
@@ -11,6 +12,9 @@ import { fateOf, inFlight, kindOf, nameOf } from "./flight";
 import { chosen, type Node, nodesOf } from "./nodes";
 
 type Props = FrameProps & { playback: Playback };
+
+/** As in the lessons. */
+const [KEY_WITHOUT_PHONES, FIRST_VALUE] = ["1001", 21];
 
 const TYPES: Record<string, string> = {
   append: "AppendEntries",
@@ -48,17 +52,31 @@ function Close() {
   );
 }
 
-function NodeActions({ site, playback, node }: Props & { node: Node }) {
+/** The value that this page sent last. On real processes, the frame that shows it may come after the next click. */
+const sentValue = signal(0);
+
+/** The key that the buttons write and read, and a value that it has not had. A simulation goes on with its steps' key. */
+function nextWrite({ site, frame, playback }: Props): [number: string, value: number] {
+  const { requests, highest_value } = (playback.present ?? frame).raft;
+  const used = playback.simulated ? requests.at(-1)?.number : undefined;
+  const number = used ?? site.phones[0]?.number ?? KEY_WITHOUT_PHONES;
+
+  const value = Math.max(FIRST_VALUE, highest_value + 1, playback.simulated ? 0 : sentValue.value + 1);
+  return [number, `${value}` === number ? value + 1 : value];
+}
+
+function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
   const { name } = node;
   const member = site.processes.find((m) => m.name === name);
   if (!member) return null;
 
   const spare = node.raft.member === "spare";
-  const stopped = node.stopped && `${name} is ${node.role}`;
+  // A node that the others cannot reach still answers its own clients.
+  const stopped = node.stopped && node.role !== "unreachable" && `${name} is ${node.role}`;
   const idle = stopped || (spare && `${name} is a spare`);
   const noTimer = (node.role === "leader" || node.role === "standby") && `a ${node.role} has no election timer`;
   const noCuts = !session.value?.cuts && "this needs rehome up --backend netns";
-  const number = `${site.phones[0]?.number}`;
+  const [number, value] = nextWrite({ site, frame, playback });
   const button = (label: string, words: string[], lacks?: string | false) => (
     <Action playback={playback} label={label} words={words} lacks={lacks} />
   );
@@ -77,7 +95,15 @@ function NodeActions({ site, playback, node }: Props & { node: Node }) {
           noCuts || stopped || (node.isolated && `${name} is isolated`),
         )}
         {button("Time out", ["raft", "timeout", name], idle || noTimer)}
-        {button("Write", ["forward", number, "off", "--node", name, "--no-wait"], idle)}
+        <Action
+          playback={playback}
+          label="Write"
+          words={["forward", number, `${value}`, "--node", name, "--no-wait"]}
+          lacks={idle}
+          before={() => {
+            sentValue.value = value;
+          }}
+        />
         {button("Local read", ["forward", number, "--node", name, "--read", "local"], idle)}
         {button("Linearizable read", ["forward", number, "--node", name, "--read", "linearizable"], idle)}
         {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle)}

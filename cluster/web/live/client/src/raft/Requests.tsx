@@ -5,13 +5,19 @@ import { duration } from "../words";
 const questionOf = (r: ForwardRequest) =>
   r.kind === "write" ? `Write ${r.value || "off"} for ${r.number}` : `Read ${r.number} (${r.kind})`;
 
+function whenOf(took_us: number): string {
+  if (took_us === 0) return "at once";
+  return took_us < 1000 ? "in <1 ms" : `after ${duration(took_us)}`;
+}
+
+/** Only a wrong answer is red. A refusal is safe. */
 function answerOf(r: ForwardRequest): [tone: string, text: string] {
   if (r.answered_us === null) return ["neutral", "no answer yet"];
 
-  const took = r.answered_us - r.asked_us;
-  const when = took > 0 ? `after ${duration(took)}` : "at once";
-  if (r.outcome !== "succeeded") return ["fail", `${r.outcome === "refused" ? "refused" : "outcome unknown"}, ${when}`];
-  return ["pass", `${r.kind === "write" ? "acknowledged" : r.value || "no forward"}, ${when}`];
+  const when = whenOf(r.answered_us - r.asked_us);
+  if (r.outcome === "refused") return ["inconclusive", `refused, ${when}`];
+  if (r.outcome === "unknown") return ["inconclusive", `outcome unknown, ${when}`];
+  return [r.stale ? "fail" : "pass", `${r.kind === "write" ? "acknowledged" : r.value || "no forward"}, ${when}`];
 }
 
 export function Requests({ frame }: { frame: Frame }) {
@@ -21,7 +27,8 @@ export function Requests({ frame }: { frame: Frame }) {
         const [tone, text] = answerOf(r);
         return (
           <li key={i} class={tone}>
-            {questionOf(r)} at {r.node}: <b>{text}</b>
+            {questionOf(r)} at {r.node}: <b>{r.stale ? `${text}. ` : text}</b>
+            {r.stale && <strong>Stale: it missed {r.missed || "a write"}</strong>}
           </li>
         );
       })}

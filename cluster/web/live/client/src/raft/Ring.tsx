@@ -65,7 +65,12 @@ function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radi
       >
         {node.name}
       </text>
-      <text class="role" y={radius / 6}>
+      <text
+        class="role"
+        y={radius / 6}
+        textLength={node.role.length > 9 ? 1.65 * radius : undefined}
+        lengthAdjust="spacingAndGlyphs"
+      >
         {node.role}
       </text>
       <text
