@@ -128,6 +128,49 @@ END
     grep -q 'The first stale read.*It missed the .*<g class=missed>.*<g class=stale>' run/report.html
 }
 
+# unfolded: the report without what is behind a click.
+unfolded() {
+    tr -d '\n' <run/report.html | sed -E 's,</?details,\n&,g' |
+        awk '/^<details/ { depth++ } /^<\/details/ { depth-- } depth == 0 { printf "%s", $0 }'
+}
+
+@test "client: if no phone suffered the report begins with the reads, and shows the refused one without a click" {
+    cat >mine.yaml <<'END'
+name: mine
+title: A node is cut off
+topology: classroom
+faults: [{at: 0s, for: 1s, fault: crash, target: sub4}]
+given:
+  - {step: healthy, within: 30s, text: healthy}
+  - {step: lead, target: sub2, within: 5s, text: sub2 leads}
+  - {step: write, target: sub2, number: 1001, value: 21}
+when:
+  - {step: cut, sides: "pub / sub1,sub2"}
+  - {step: write, target: sub2, value: 22}
+  - {step: read, target: pub, read: local}
+  - {step: read, target: pub, read: linearizable, value: refused}
+  - {step: heal}
+  - {step: healthy, within: 30s, text: healthy}
+  - {step: faults, within: 5s, text: a spare restarts}
+END
+    refusal='The first refused read.</b> At*a linearizable read of 1001 at pub got no value'
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet
+    [[ "$(unfolded)" == *"<h2>Writes and reads"*$refusal*">local 21<"*">read ✕<"*"<h2>Phones"* ]]
+
+    # Far from the stale read, or without one.
+    for edit in '/read: local/{p;p;p;p;p;p;p;p;p}' 's/pub, read: local/sub2, read: local/;/read: local/{p;p;p;p;p;p;p;p;p}' '/read: local/d'; do
+        sed "$edit" mine.yaml >other.yaml
+        rm -r run
+        "$REHOME" scenario run ./other.yaml --backend sim --report run --quiet
+        [[ "$(unfolded)" == *$refusal* && "$(unfolded)" == *">read ✕<"* ]]
+    done
+
+    sed 's/step: cut, .*}/step: break, target: sub1}/;/value: refused/d' mine.yaml >other.yaml
+    rm -r run
+    "$REHOME" scenario run ./other.yaml --backend sim --report run --quiet
+    [[ "$(unfolded)" == *"<h2>Phones"*"<h2>Writes and reads"* ]]
+}
+
 @test "client: the history of forwards has a return for every call, and marks an unknown outcome" {
     scenario 'fault: unplug, target: leader' 1s
     "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet

@@ -50,6 +50,18 @@ static void note_wrong(struct client_figures *c, const struct request *read,
     }
 }
 
+static void note_refused(struct client_figures *c, const struct request *read)
+{
+    if (c->at_refused.at != NULL && (c->refused.by_hand || !read->by_hand)) {
+        return;
+    }
+
+    c->refused = *read;
+    free(c->at_refused.at);
+    c->at_refused.n = 0;
+    begin_excerpt(&c->at_refused, &c->log, (size_t)(read - c->log.at));
+}
+
 static void take_read(struct client_figures *c, struct request *read)
 {
     const struct staleness_found found = staleness_judge(&c->staleness, read);
@@ -76,7 +88,12 @@ static void take_request(struct client_figures *c, struct request *r)
         take_read(c, r);
     }
 
+    if (request_outcome(r) == REQUEST_REFUSED && r->kind != REQUEST_WRITE) {
+        note_refused(c, r);
+    }
+
     update_excerpt(&c->at_start, r);
+    update_excerpt(&c->at_refused, r);
     update_excerpt(&c->at_fault, r);
     update_excerpt(&c->at_wrong, r);
 }
@@ -148,6 +165,7 @@ void client_figures_deinit(struct client_figures *c)
     staleness_deinit(&c->staleness);
 
     free(c->at_wrong.at);
+    free(c->at_refused.at);
     free(c->at_fault.at);
     free(c->at_start.at);
     memset(c, 0, sizeof *c);

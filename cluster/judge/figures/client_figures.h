@@ -26,7 +26,8 @@ struct client_figures {
     /* The first stale or illegal read, and the write that it has missed. Without one, its key is
      * "". */
     struct request wrong, missed;
-    struct client_figures_excerpt at_wrong, at_fault, at_start;
+    struct request refused; /* the first such read by hand, or else of the workload */
+    struct client_figures_excerpt at_wrong, at_refused, at_fault, at_start;
 
     /* The remaining fields are private. */
     struct request_log log;

@@ -13,6 +13,7 @@
 #include "cluster/web/page/report_replication.h"
 #include "cluster/web/page/report_requests.h"
 #include "cluster/web/page/report_sip.h"
+#include "cluster/web/page/report_tiles.h"
 #include "node/base/plural.h"
 
 #include <stdlib.h>
@@ -456,22 +457,19 @@ static void foot(FILE *f)
     fputc('\n', f);
 }
 
-enum err report_write(const struct judged *j, const char *path)
+static void sections(FILE *f, const struct judged *j)
 {
-    char temporary[4096];
-    if (snprintf(temporary, sizeof temporary, "%s.new", path) >= (int)sizeof temporary) {
-        return ERR_IO;
-    }
-
-    FILE *f = fopen(temporary, "we");
-    if (f == NULL) {
-        return ERR_IO;
-    }
-
-    head(f, j);
-    report_ending_write(f, j);
-
+    const bool has_tiles = report_ending_write(f, j);
     const bool chaos = j->chaos && j->figures.effects.ordered_n > 0;
+
+    /* What a run was about comes first. */
+    const bool harmed = report_tiles_have_harm(j);
+    if (!harmed) {
+        report_requests_write(f, j);
+    }
+    if (has_tiles) {
+        report_tiles_write(f, j);
+    }
     if (chaos) {
         report_faults_timeline(f, j);
     } else {
@@ -484,7 +482,9 @@ enum err report_write(const struct judged *j, const char *path)
     }
     tradeoff(f, j);
     report_replication_write(f, j, "Replication");
-    report_requests_write(f, j);
+    if (harmed) {
+        report_requests_write(f, j);
+    }
     report_clients_write(f, j);
     report_programs_write(f, j);
     exercised(f, j);
@@ -499,6 +499,22 @@ enum err report_write(const struct judged *j, const char *path)
     report_sip_write(f, j);
     clocks(f, j);
     glossary(f);
+}
+
+enum err report_write(const struct judged *j, const char *path)
+{
+    char temporary[4096];
+    if (snprintf(temporary, sizeof temporary, "%s.new", path) >= (int)sizeof temporary) {
+        return ERR_IO;
+    }
+
+    FILE *f = fopen(temporary, "we");
+    if (f == NULL) {
+        return ERR_IO;
+    }
+
+    head(f, j);
+    sections(f, j);
     foot(f);
 
     bool good = ferror(f) == 0;

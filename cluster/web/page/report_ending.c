@@ -3,7 +3,6 @@
 #include "cluster/judge/recording/ending.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/web/page/page.h"
-#include "cluster/web/page/report_tiles.h"
 
 /* Nothing for an empty text. */
 static void put_between(FILE *f, const char *before, const char *text, const char *after)
@@ -53,7 +52,7 @@ static void put_folded_cost(FILE *f, const json_t *ending)
     fputs("</details>", f);
 }
 
-void report_ending_write(FILE *f, const struct judged *j)
+bool report_ending_write(FILE *f, const struct judged *j)
 {
     json_t *ending = ending_json(j);
     const json_t *reasons = json_object_get(ending, "reasons");
@@ -86,9 +85,7 @@ void report_ending_write(FILE *f, const struct judged *j)
     put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);
-    json_decref(ending);
 
-    if (has_tiles) {
-        report_tiles_write(f, j);
-    }
+    json_decref(ending);
+    return has_tiles;
 }

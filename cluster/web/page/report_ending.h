@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 
-void report_ending_write(FILE *f, const struct judged *j);
+/* Returns whether it has left the cost of the faults to the tiles. */
+bool report_ending_write(FILE *f, const struct judged *j);
 
 #endif

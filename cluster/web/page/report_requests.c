@@ -4,12 +4,14 @@
 #include "cluster/web/page/lanes.h"
 #include "cluster/web/page/page.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/plural.h"
 
 #include <inttypes.h>
 
 #define CONTEXT  2  /* requests of the key that are shown on the other side of the moment */
 #define KEYS_MAX 12 /* that get a timeline */
+#define IN_SIGHT ((size_t)8) /* requests of a timeline that fit on a page without scrolling */
 
 /* Embedded by the build. */
 extern const char lanes_css[];
@@ -70,6 +72,21 @@ static void write_wrong(FILE *f, const struct judged *j)
     fputs(local ? " A local read may do that.</p>" : "</p>", f);
 }
 
+static void write_refused(FILE *f, const struct judged *j)
+{
+    const struct request *read = &j->figures.client.refused;
+    const char *why = reason_meaning(read->reason); /* its advice follows a semicolon */
+    char time[PAGE_TIME_LEN];
+
+    fputs("<p><b>The first refused read.</b> ", f);
+    page_printf(f, "At %+.3f s, a %s read of %s at %s got no value, after %s: %.*s.",
+                (double)(read->asked_us - chart_origin(j)) / 1e6,
+                read->kind == REQUEST_LOCAL_READ ? "local" : "linearizable", read->key,
+                topology_name(j->run.history.topology, read->node),
+                page_time(read->answered_us - read->asked_us, time), (int)strcspn(why, ";"), why);
+    fputs("</p>", f);
+}
+
 /* -- Timelines. -- */
 
 static void pick(const struct client_figures_excerpt *x, const char *key, struct picked *ret)
@@ -79,6 +96,39 @@ static void pick(const struct client_figures_excerpt *x, const char *key, struct
             ret->at[ret->n++] = &x->at[i];
         }
     }
+}
+
+/* How many of the picked requests were called no later than this one. */
+static size_t count_until(const struct picked *p, const struct request *r)
+{
+    size_t n = 0;
+    while (n < p->n && p->at[n]->nth <= r->nth) {
+        n++;
+    }
+    return n;
+}
+
+/* Whether the first refused read is among the picked requests from `first` to before `end`. */
+static bool has_refused(const struct client_figures *c, const struct picked *p, size_t first,
+                        size_t end)
+{
+    const size_t n = count_until(p, &c->refused);
+    return c->at_refused.n > 0 && n > first && n <= end && p->at[n - 1]->nth == c->refused.nth;
+}
+
+static void draw_refused(FILE *f, const struct judged *j)
+{
+    const struct client_figures *c = &j->figures.client;
+    if (c->at_refused.n == 0) {
+        return;
+    }
+
+    struct picked p = {.n = 0};
+    pick(&c->at_refused, c->refused.key, &p);
+    const size_t end = count_until(&p, &c->refused);
+
+    write_refused(f, j);
+    lanes_draw(f, &(struct lanes){.judged = j, .requests = p.at, .n = end, .opens_at_end = true});
 }
 
 static void draw_folded(FILE *f, const struct lanes *l, const char *title)
@@ -121,7 +171,8 @@ static void draw_other_keys(FILE *f, const struct judged *j, const struct client
     fputs(drawn > 1 ? "</details>" : "", f);
 }
 
-static void draw_wrong(FILE *f, const struct judged *j)
+/* Returns whether the timeline also shows the first refused read. */
+static bool draw_wrong(FILE *f, const struct judged *j)
 {
     const struct client_figures *c = &j->figures.client;
     struct picked p = {.n = 0};
@@ -130,15 +181,21 @@ static void draw_wrong(FILE *f, const struct judged *j)
     }
     pick(&c->at_wrong, c->wrong.key, &p);
 
-    size_t end = 0;
-    while (end < p.n && p.at[end]->nth <= c->wrong.nth) {
-        end++;
+    /* Leave room for the missed write before the stale read, and for a refusal after it. */
+    size_t end = count_until(&p, &c->wrong);
+    const bool refuses = has_refused(c, &p, end - min(end, IN_SIGHT), end + IN_SIGHT / 2);
+    if (refuses) {
+        end = max(end, count_until(&p, &c->refused));
     }
 
     write_wrong(f, j);
+    if (refuses) {
+        write_refused(f, j);
+    }
     lanes_draw(f, &(struct lanes){.judged = j, .requests = p.at, .n = end, .opens_at_end = true});
     draw_folded(f, &(struct lanes){.judged = j, .requests = p.at + end, .n = p.n - end}, "later");
     draw_other_keys(f, j, &c->at_wrong, c->wrong.key);
+    return refuses;
 }
 
 /* A user's own key goes before those of the workload. */
@@ -161,10 +218,9 @@ static const char *busiest_key(const struct client_figures_excerpt *x)
     return key;
 }
 
-/* Returns the key that it has drawn. */
-static const char *draw_from(FILE *f, const struct judged *j,
-                             const struct client_figures_excerpt *x, int64_t from_us,
-                             const char *moment)
+/* Returns whether the timeline shows the first refused read near its beginning. */
+static bool draw_from(FILE *f, const struct judged *j, const struct client_figures_excerpt *x,
+                      int64_t from_us, const char *moment)
 {
     const char *key = busiest_key(x);
     struct picked p = {.n = 0};
@@ -181,7 +237,24 @@ static const char *draw_from(FILE *f, const struct judged *j,
     lanes_draw(f, &(struct lanes){.judged = j, .requests = p.at + first, .n = p.n - first});
     draw_folded(f, &(struct lanes){.judged = j, .requests = p.at, .n = first, .opens_at_end = true},
                 "earlier");
-    return key;
+    return has_refused(&j->figures.client, &p, first, first + IN_SIGHT);
+}
+
+/* For a run without a stale or illegal read. Returns as draw_wrong does. */
+static bool draw_sound(FILE *f, const struct judged *j)
+{
+    const struct client_figures *c = &j->figures.client;
+    const bool faulty = c->at_fault.n > 0;
+    const struct client_figures_excerpt *x = faulty ? &c->at_fault : &c->at_start;
+
+    const bool refuses = draw_from(f, j, x, faulty ? chart_origin(j) : INT64_MIN,
+                                   faulty ? "at the first fault" : "from the start");
+    if (refuses) {
+        write_refused(f, j);
+    }
+
+    draw_other_keys(f, j, x, busiest_key(x));
+    return refuses;
 }
 
 void report_requests_write(FILE *f, const struct judged *j)
@@ -194,14 +267,15 @@ void report_requests_write(FILE *f, const struct judged *j)
     fprintf(f, "<style>%s</style>", lanes_css);
     page_fragment(f, "requests");
     write_figures(f, j);
+
+    bool shows_refused = false;
     if (c->at_wrong.n > 0) {
-        draw_wrong(f, j);
-    } else if (c->at_fault.n > 0) {
-        const char *key = draw_from(f, j, &c->at_fault, chart_origin(j), "at the first fault");
-        draw_other_keys(f, j, &c->at_fault, key);
+        shows_refused = draw_wrong(f, j);
     } else {
-        const char *key = draw_from(f, j, &c->at_start, INT64_MIN, "from the start");
-        draw_other_keys(f, j, &c->at_start, key);
+        shows_refused = draw_sound(f, j);
+    }
+    if (!shows_refused) {
+        draw_refused(f, j);
     }
 
     if (c->at_wrong.n > 0 && c->at_fault.n > 0) {

@@ -154,3 +154,19 @@ void report_tiles_write(FILE *f, const struct judged *j)
     }
     fputs("</div>", f);
 }
+
+static bool has_outage(const struct effects_account *a)
+{
+    return a->devices.hit + a->agents.hit + a->numbers.hit + a->callers.hit > 0;
+}
+
+bool report_tiles_have_harm(const struct judged *j)
+{
+    const struct run_figures *all = &j->figures;
+    const struct summary_records r = summary_records_of(j);
+
+    return has_outage(&all->effects.by[EFFECTS_FAULT]) ||
+           has_outage(&all->effects.by[EFFECTS_UNEXPLAINED]) ||
+           all->preserved + all->dropped_in_setup + all->disconnected > 0 || r.wrong > 0 ||
+           r.failed != NULL;
+}

@@ -181,3 +181,26 @@ TEST_WITH(test_client_figures__a_long_run_keeps_only_the_requests_around_the_sta
     assert_true(client.log.n <= 2 * REQUEST_LOG_RECENT);
     assert_true(client.staleness.keys[0].n <= STALENESS_WRITES_MAX);
 }
+
+static void is_refused(enum event_kind asked, enum event_kind answered, int64_t number)
+{
+    logs(asked, 10 * number, (struct event){.proc.v = 1, .value = number});
+    logs(answered, 10 * number + 1,
+         (struct event){.proc.v = 1, .value = number, .reason = REASON_NO_QUORUM});
+}
+
+TEST_WITH(test_client_figures__the_first_refused_read_by_hand_goes_before_those_of_the_workload,
+          NULL, tear_down)
+{
+    is_refused(EVENT_WRITE_ASKED, EVENT_WRITE_ANSWERED, 1);
+    assert_null(client.at_refused.at);
+
+    is_refused(EVENT_READ_ASKED, EVENT_READ_ANSWERED, 2);
+    is_refused(EVENT_READ_ASKED, EVENT_READ_ANSWERED, 3);
+    assert_int_equal(client.refused.number, 2);
+
+    is_refused(EVENT_FORWARD_READ_ASKED, EVENT_FORWARD_READ_ANSWERED, 4);
+    is_refused(EVENT_FORWARD_READ_ASKED, EVENT_FORWARD_READ_ANSWERED, 5);
+    assert_int_equal(client.refused.number, 4);
+    assert_int_equal(client.at_refused.n, 5);
+}
