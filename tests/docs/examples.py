@@ -55,7 +55,7 @@ SPECIAL = [
     Special(r"^raft recover sub2$", "it needs a lost majority, and asks on a terminal",
             before=("./rehome kill pub sub1",), instead=r"\g<0> --yes", spends=True),
     Special(r"^pg switch", "for some seconds afterwards, `tcd --check` may call a record lost", spends=True),
-    Special(r"^tcd --call", "it needs a record", before=("./rehome wait 'icm.icma.tcd_rows > 0' --timeout 60s",)),
+    Special(r"^tcd --(call|check)", "it needs a record", before=("./rehome wait 'icm.icma.tcd_rows > 0' --timeout 60s",)),
     Special(r"^phone 1200 dial .* --stay", "the call would last for ever", after=("./rehome phone 1200 hangup",)),
     Special(r"^start sub1$", "it needs a fault", before=("./rehome kill sub1",)),
     Special(r"^start sub1 pga", "it needs faults", before=("./rehome kill sub1 pga",)),
