@@ -21,7 +21,8 @@
 static const char *output; /* NULL: beside the run */
 static const char *junit, *against;
 static struct judge_print_form form;
-static bool export_history, forwards, replay, lessons;
+static bool export_history, replay, lessons;
+static struct jepsen_forwards_keys keys;
 static struct run_replay_window window;
 
 /* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
@@ -67,9 +68,16 @@ static void open_run(const char *word_or_null, struct opened *ret)
 
 static void print_forwards(const struct history *h)
 {
-    const struct jepsen_forwards_counts counts = jepsen_forwards_write(stdout, h);
+    const struct jepsen_forwards_counts counts = jepsen_forwards_write(stdout, h, keys);
+    if (counts.left_out > 0 && !keys.settings) {
+        outcome_progress("note: %zu operations on settings are left out; --settings adds them",
+                         counts.left_out);
+    }
+
     if (counts.operations == 0) {
-        outcome_progress("note: nobody wrote or read a forward in this run");
+        outcome_progress("note: %s in this run", keys.forwards
+                                                     ? "nobody wrote or read a forward"
+                                                     : "no workload wrote or read a setting");
     } else if (counts.local_reads > 0) {
         outcome_progress("note: %zu of the %zu operations are local reads. These may be stale, and "
                          "a checker then rejects the history.",
@@ -91,7 +99,7 @@ static int print_history(const struct options *o)
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
     outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
     outcome_need(judge_load(folder, &topology, &run));
-    if (forwards) {
+    if (keys.forwards || keys.settings) {
         print_forwards(&run.history);
     } else {
         jepsen_write(stdout, &run.history);
@@ -112,7 +120,9 @@ const struct options_spec command_check_spec = {
               "print its registrations and lookups instead, for Porcupine or Knossos",
               &export_history, NULL},
              {"forwards", 0, NULL, "with --export-history: the writes and reads of forwards",
-              &forwards, NULL}},
+              &keys.forwards, NULL},
+             {"settings", 0, NULL, "the same for the workload's settings; give both for all keys",
+              &keys.settings, NULL}},
     .args_max = 1};
 
 int command_check(const struct options *o, struct view *s)
@@ -121,9 +131,10 @@ int command_check(const struct options *o, struct view *s)
     if (export_history) {
         return print_history(o);
     }
-    if (forwards) {
+    if (keys.forwards || keys.settings) {
         return outcome_error(OUTCOME_USAGE, "rehome check latest --export-history --forwards",
-                             "--forwards goes with --export-history");
+                             "%s goes with --export-history",
+                             keys.forwards ? "--forwards" : "--settings");
     }
 
     verdict_output_withdraw(NULL, junit);

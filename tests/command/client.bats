@@ -183,6 +183,18 @@ END
     run -64 "$REHOME" check run --forwards
 }
 
+@test "client: with --settings the history has every key of the workload, and without it a note says what is missing" {
+    scenario 'fault: unplug, target: leader' 1s
+    "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet
+    keys() { "$REHOME" check run --export-history "$@" | grep -o ':key "[^"]*"' | sort -u | cut -d '"' -f 2 | paste -sd ' '; }
+
+    [ "$(keys --settings)" = "$(echo note.rehome-trial-{0..4})" ]
+    [ "$(keys --forwards --settings)" = "$(echo note.rehome-trial-{0..4} rehome-trial-{0..4})" ]
+    run -0 --separate-stderr "$REHOME" check run --export-history --forwards
+    [[ "$stderr" == *" operations on settings are left out; --settings adds them"* ]]
+    run -64 "$REHOME" check run --settings
+}
+
 @test "client: the step read says what it has found, and fails the run if it expected something else" {
     cat >mine.yaml <<'END'
 name: mine

@@ -8,13 +8,15 @@
 
 /* A refused write and a failed read say nothing. Porcupine's parser would take a `:fail` for an
  * operation that never ends. */
-static bool is_exported(const struct request *r)
+static bool says_something(const struct request *r)
 {
-    if (!r->by_hand && !workload_key_is_forward(r->key)) {
-        return false;
-    }
     return request_outcome(r) == REQUEST_SUCCEEDED ||
            (r->kind == REQUEST_WRITE && request_outcome(r) == REQUEST_UNKNOWN);
+}
+
+static bool is_wanted(const struct request *r, struct jepsen_forwards_keys keys)
+{
+    return r->by_hand || workload_key_is_forward(r->key) ? keys.forwards : keys.settings;
 }
 
 /* The workload has one clock, and the order of its events is exact. The requests by hand have the
@@ -81,19 +83,26 @@ static size_t add_earlier_writes(const struct history *h, struct jepsen_operatio
     return total;
 }
 
-struct jepsen_forwards_counts jepsen_forwards_write(FILE *f, const struct history *h)
+struct jepsen_forwards_counts jepsen_forwards_write(FILE *f, const struct history *h,
+                                                    struct jepsen_forwards_keys keys)
 {
     struct request_log log = {.whole = true};
     for (size_t i = 0; i < h->events_n; i++) {
         (void)request_log_take(&log, &h->events[i]);
     }
 
-    struct jepsen_forwards_counts counts = {0, 0};
+    struct jepsen_forwards_counts counts = {0};
     struct jepsen_operation *all = memory_new(2 * log.n + 1, sizeof *all);
     for (size_t i = 0; i < log.n; i++) {
-        if (is_exported(&log.at[i])) {
+        if (!says_something(&log.at[i])) {
+            continue;
+        }
+
+        if (is_wanted(&log.at[i], keys)) {
             all[counts.operations++] = operation_of(h, &log.at[i]);
             counts.local_reads += log.at[i].kind == REQUEST_LOCAL_READ;
+        } else {
+            counts.left_out++;
         }
     }
     jepsen_write_operations(f, all, add_earlier_writes(h, all, counts.operations));
