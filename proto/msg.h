@@ -149,7 +149,9 @@ enum link { LINK_MAP(LINK_ENUM) LINK_COUNT };
     X(STATION_TAKEOVER, station_takeover, StationTakeover, LINK_BIT(STATION) | LINK_BIT(SDL))    \
     X(PRIVATE_DESKTOPS, private_desktops, PrivateDesktops, LINK_BIT(PRIVATE))                    \
     X(PRIVATE_UNSTORED, private_unstored, PrivateUnstored, LINK_BIT(PRIVATE))                    \
-    X(OP_TEXTS, op_texts, OpTexts, LINK_BIT(OPERATOR))
+    X(OP_TEXTS, op_texts, OpTexts, LINK_BIT(OPERATOR))                                           \
+    X(READ_ROUND, read_round, ReadRound, LINK_BIT(MEMBER))                                       \
+    X(READ_ROUND_ANSWER, read_round_answer, ReadRoundAnswer, LINK_BIT(MEMBER))
 
 /* Parts of messages. X(NAME, name, ProtobufName) */
 #define PART_MAP(X)                                     \

@@ -32,7 +32,8 @@ const struct options_spec command_sweep_spec = {
            "commit-latency, slow-disks, slow-follower, packet-loss, pre-vote, handover, "
            "reads and keepalive.\n\n"
            "A SETTING is a field of the topology (raft.election_timeout, raft.election_spread, "
-           "raft.heartbeat, raft.pre_vote, raft.fast_failover, raft.voters, phones.1.count), of "
+           "raft.heartbeat, raft.pre_vote, raft.fast_failover, raft.reads, raft.voters, "
+           "phones.1.count), of "
            "the scenario (link_latency, trigger, topology), of all faults of a kind "
            "(slow.latency), or of one fault (faults.2.for).",
     .rows = {{"vary", 0, "SETTING=VALUES...",

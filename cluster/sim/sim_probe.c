@@ -164,6 +164,8 @@ void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg
 {
     if (msg->kind == MSG_OP_DEVICES) {
         probe_answer(&l->probe, node, &msg->op_devices);
+    } else if (msg->kind == MSG_OP_NODE_STATUS) {
+        workload_status(&l->workload, node, &msg->op_node_status);
     }
 
     /* An answer that finds no room is lost, as on a link that breaks. */

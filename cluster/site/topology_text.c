@@ -353,7 +353,9 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
                        own->raft_spread.us != usual->raft_spread.us ||
                        own->raft_heartbeat.us != usual->raft_heartbeat.us;
     const bool compacts = r->snapshot_every != 0 || r->snapshot_keeps != 0;
-    if (!timed && !compacts && !r->no_pre_vote && !r->no_fast_failover && r->voters == 0) {
+    const bool by_index = r->reads == TOPOLOGY_READS_INDEX;
+    if (!timed && !compacts && !by_index && !r->no_pre_vote && !r->no_fast_failover &&
+        r->voters == 0) {
         return;
     }
 
@@ -368,6 +370,9 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
     }
     if (r->no_fast_failover) {
         fputs("  fast_failover: false\n", f);
+    }
+    if (by_index) {
+        fputs("  reads: index\n", f);
     }
     if (r->voters != 0) {
         fprintf(f, "  voters: %u\n", r->voters);

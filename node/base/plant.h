@@ -50,6 +50,11 @@
     X(USURP, "usurp", "RAFT-1", "a leader that was replaced goes on in the new term")              \
     X(FORGET_TERM, "forget-term", "RAFT-2", "the disk forgets the last term and its vote")         \
     X(SERVE_EARLY, "serve-early", "RAFT-3", "a leader serves before it has applied everything")    \
+    X(INDEX_EARLY, "index-early", "STATE-SIM",                                                     \
+      "a new leader gives a read index before its barrier")                                        \
+    X(INDEX_OLD_ROUND, "index-old-round", "REG-3", "a round from before a read confirms it")       \
+    X(INDEX_ABSTAINER, "index-abstainer", "STATE-SIM",                                             \
+      "a node that lost its disk confirms a round")                                                \
     X(TWO_OWNERS, "two-owners", "ISL-1", "a node keeps a phone that has moved to its neighbour")   \
     X(NO_RESTORE, "no-restore", "ISL-2", "provisional registrations never reach the registry")     \
     X(NEWER_WINS, "newer-wins", "ISL-3", "of two registrations at a heal the newer one stays")     \

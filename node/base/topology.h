@@ -189,9 +189,13 @@ struct topology_networks {
 /* Raft's settings apart from its timers; 0: the default. */
 #define TOPOLOGY_SNAPSHOT_EVERY 1024
 #define TOPOLOGY_SNAPSHOT_KEEPS 64
+/* How the leader confirms a linearizable read (node/replica/member_confirm.h). */
+enum topology_reads { TOPOLOGY_READS_ENTRY, TOPOLOGY_READS_INDEX };
+
 struct topology_raft {
     uint32_t voters; /* see members_limit */
     bool no_pre_vote, no_fast_failover;
+    enum topology_reads reads;
     uint32_t snapshot_every; /* entries */
     uint32_t snapshot_keeps; /* entries kept before a snapshot, for a lagging follower */
 };

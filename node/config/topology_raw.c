@@ -30,6 +30,9 @@ static const cyaml_strval_t services[] = {
 static const cyaml_strval_t sides[] = {{"A", SIDE_A}, {"B", SIDE_B}};
 static const cyaml_strval_t profiles[] = {{"lab", RAW_LAB}, {"srnd", RAW_SRND}, {"slow", RAW_SLOW}};
 
+const cyaml_strval_t topology_raw_reads[2] = {{"entry", TOPOLOGY_READS_ENTRY},
+                                              {"index", TOPOLOGY_READS_INDEX}};
+
 #define WORD(prefix, name, word, meaning) {#word, prefix##_##name},
 static const cyaml_strval_t fallbacks[] = {FALLBACK_MAP(WORD)};
 static const cyaml_strval_t controls[] = {CONTROL_MAP(WORD)};
@@ -220,6 +223,8 @@ static const cyaml_schema_field_t raft_fields[] = {
     CYAML_FIELD_UINT_PTR("voters", CYAML_FLAG_POINTER | MAYBE, struct raw_raft, voters),
     UINT("snapshot_every", raw_raft, snapshot_every, MAYBE),
     UINT("snapshot_keeps", raw_raft, snapshot_keeps, MAYBE),
+    CYAML_FIELD_ENUM_PTR("reads", CYAML_FLAG_POINTER | CYAML_FLAG_STRICT | MAYBE, struct raw_raft,
+                         reads, topology_raw_reads, COUNT(topology_raw_reads)),
     CYAML_FIELD_END};
 
 #define TIMER(key, ...) TEXT(#key, raw_timers, texts[TIMER_KEY_##key], 0, RAW_WORD_LEN - 1),

@@ -172,6 +172,7 @@ struct raw_raft {
     bool *pre_vote, *fast_failover;                       /* NULL means true */
     uint32_t *voters;
     uint32_t snapshot_every, snapshot_keeps;
+    enum topology_reads *reads;
 };
 
 struct raw_timers {
@@ -234,6 +235,8 @@ struct raw_topology {
 
 /* The schema of a topology file. */
 extern const cyaml_schema_value_t topology_raw_schema;
+/* The words of `raft.reads`. */
+extern const cyaml_strval_t topology_raw_reads[2];
 
 /* Extract "192.168.56" from "192.168.56.0/24". Returns false for any other form of network. */
 bool topology_raw_network(const char *text, char ret_block[BLOCK_LEN]);

@@ -197,6 +197,8 @@
     X("raft", "pre_vote", "with `false` a candidate raises its term without asking first")        \
     X("raft", "fast_failover",                                                                    \
       "with `false` followers wait for their timeout even if the leader's connection closes")     \
+    X("raft", "reads",                                                                            \
+      "the leader confirms a linearizable read by a new `entry` (default), or by ReadIndex")      \
     X("raft", "voters", "how many nodes may vote, up to 7 (default: 5)")                          \
     X("raft", "snapshot_every",                                                                   \
       "entries between two snapshots, unless they fill 2 MiB first (default: 1024)")              \

@@ -21,7 +21,7 @@
 #include "proto/world.h"
 
 #define NODE_STARTS_MAX     1000 /* starts of one service in one incarnation of the process */
-#define NODE_OPERATIONS_MAX 64   /* operator requests that may be pending at once */
+#define NODE_OPERATIONS_MAX 64   /* operator requests that may be pending at once, besides reads */
 /* The registry's hash is traced after this long without a commit. */
 #define NODE_QUIET_MS       200
 #define NODE_START_LIMIT_MS 2000 /* the wait for the registry; less than the command waits for us */
@@ -89,10 +89,12 @@ struct node {
     uint64_t tickets;
     uint32_t operations_n; /* high-water mark */
     struct node_operation operations[NODE_OPERATIONS_MAX];
-    bool transferring;                       /* an operation waits for a new leader */
-    struct instant changed[DEVICES_MAX + 1]; /* when this node saw a device change */
-    uint64_t hashed;                         /* the applied index whose hash was last traced */
-    uint64_t seen;                           /* the applied index at the last poll */
+    uint32_t reads_first, reads_n;
+    struct node_operation reads[MEMBER_READS_MAX]; /* a ring, in the order of the member's reads */
+    bool transferring;                             /* an operation waits for a new leader */
+    struct instant changed[DEVICES_MAX + 1];       /* when this node saw a device change */
+    uint64_t hashed; /* the applied index whose hash was last traced */
+    uint64_t seen;   /* the applied index at the last poll */
     struct instant quiet_at;
     struct msg out;
     bool ended;       /* SHUTDOWN was requested, or `failure`; the driver checks after each event */

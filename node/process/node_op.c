@@ -58,6 +58,17 @@ static struct node_operation *find_operation(struct node *n, uint64_t ticket)
     return NULL;
 }
 
+/* Begin a linearizable read, which ends in node_op_read. false: too many are pending. */
+static bool wait_for_read(struct node *n, const struct node_operation *o)
+{
+    if (member_read(&n->member, n->now, o->ticket) != ERR_OK) {
+        return false;
+    }
+
+    n->reads[(n->reads_first + n->reads_n++) % MEMBER_READS_MAX] = *o;
+    return true;
+}
+
 static void trace_refused(const struct node *n, enum reason reason, const char *text)
 {
     struct event e = {.kind = EVENT_WRITE_REFUSED, .reason = reason};
@@ -333,8 +344,7 @@ static void answer_read(struct node *n, const struct node_operation *o, enum rea
 /* Read one forward or setting, or a page of them. `wanted` says who asks for what. */
 static void begin_read(struct node *n, struct node_operation wanted, bool local)
 {
-    struct node_operation *o = local || n->spare ? NULL : wait_for(n, wanted.peer, wanted.id);
-    wanted.ticket = o != NULL ? o->ticket : ++n->tickets;
+    wanted.ticket = ++n->tickets;
     if (!wanted.lists) {
         trace_forward(n, &wanted, (struct event){.kind = EVENT_FORWARD_READ_ASKED, .value2 = local},
                       NULL);
@@ -348,16 +358,8 @@ static void begin_read(struct node *n, struct node_operation wanted, bool local)
         answer_read(n, &wanted, REASON_NONE, registry_applied(&n->registry), true);
         return;
     }
-    if (o == NULL) {
+    if (!wait_for_read(n, &wanted)) {
         answer_read(n, &wanted, REASON_FULL, 0, false);
-        return;
-    }
-
-    o->table = wanted.table;
-    o->lists = wanted.lists;
-    memcpy(o->text, wanted.text, sizeof o->text);
-    if (member_read(&n->member, n->now, o->ticket) != ERR_OK) {
-        node_op_read(n, o->ticket, REASON_FULL, 0);
     }
 }
 
@@ -383,12 +385,12 @@ static void list_texts(struct node *n, struct proc_id peer, const struct msg_op_
 
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
 {
-    struct node_operation *o = find_operation(n, ticket);
-    if (o == NULL) {
-        return;
-    }
+    const struct node_operation *o = &n->reads[n->reads_first];
+    ASSERT(n->reads_n > 0);
+    ASSERT(o->ticket == ticket);
+    n->reads_n--;
+    n->reads_first = n->reads_n > 0 ? (n->reads_first + 1) % MEMBER_READS_MAX : 0;
 
-    o->used = false;
     if (o->table != COMMAND_NONE) {
         answer_read(n, o, reason, index, false);
     } else if (reason == REASON_NONE) {
@@ -415,17 +417,11 @@ static void list(struct node *n, struct proc_id peer, const struct msg_op_list *
     } else if (n->spare) {
         refuse_devices(n, peer, l->id, REASON_NOT_MEMBER);
     } else {
-        struct node_operation *o = wait_for(n, peer, l->id);
-        if (o == NULL || member_read(&n->member, n->now, o->ticket) != ERR_OK) {
+        const struct node_operation o = {
+            .peer = peer, .id = l->id, .ticket = ++n->tickets, .after = l->after, .most = l->most};
+        if (!wait_for_read(n, &o)) {
             refuse_devices(n, peer, l->id, REASON_FULL);
-            if (o != NULL) {
-                o->used = false;
-            }
-            return;
         }
-
-        o->after = l->after;
-        o->most = l->most;
     }
 }
 

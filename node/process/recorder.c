@@ -37,6 +37,7 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
                                               .seed = seed,
                                               .even = c->even,
                                               .local = c->local,
+                                              .read_at = (enum raft_role)c->read_at,
                                               .timeout = duration_ms(c->timeout_ms),
                                               .at_most = {(int64_t)at_most_s * 1000000}});
     } else {
@@ -85,6 +86,8 @@ static void message(void *self, struct instant now, enum link link, struct proc_
         probe_answer(&r->probe, peer, &msg->op_devices);
     } else if (link == LINK_OPERATOR && msg->kind == MSG_OP_DONE) {
         workload_answer(&r->workload, now, peer, &msg->op_done);
+    } else if (link == LINK_OPERATOR && msg->kind == MSG_OP_NODE_STATUS) {
+        workload_status(&r->workload, peer, &msg->op_node_status);
     }
 }
 

@@ -12,6 +12,7 @@
 #define US_PER_S         1000000
 #define QUIET_US         300000 /* of each second: a node logs its hash for REG-4 only in a pause */
 #define CLOSING_MS       50     /* between two rounds of reading back or deleting */
+#define SURVEY_MS        50     /* between two questions who leads */
 #define COLDER_ONE_IN    6      /* each rank is written about this much less than the one before */
 #define SETTING_ONE_IN   4
 #define TIMEOUT_RENEWALS 10   /* the usual timeout, in the profile's renewals of a lease */
@@ -263,6 +264,46 @@ static uint64_t known_nodes(const struct workload *w)
     return nodes;
 }
 
+/* The nodes that may get the next request of a schedule. A deposed leader that has not noticed it
+ * yet still says that it leads, so only the latest term counts. */
+static uint64_t targets(const struct workload *w, const struct schedule *s)
+{
+    if (s == &w->writes || w->plan.read_at == RAFT_STATE_UNAVAILABLE) {
+        return known_nodes(w);
+    }
+
+    uint64_t nodes = 0;
+    uint64_t term = 0;
+    PROC_SET_EACH (node, known_nodes(w)) {
+        const struct workload_node *n = &w->nodes[node.v];
+        if (n->state != w->plan.read_at || n->term < term) {
+            continue;
+        }
+
+        if (n->state == RAFT_STATE_LEADER) {
+            nodes = 0;
+            term = n->term;
+        }
+        nodes |= proc_set_of(node);
+    }
+    return nodes;
+}
+
+static void survey(struct workload *w, struct instant now)
+{
+    if (w->plan.read_at == RAFT_STATE_UNAVAILABLE || !instant_reached(now, w->survey_at)) {
+        return;
+    }
+
+    w->survey_at = instant_add(now, duration_ms(SURVEY_MS));
+    const struct msg m = {.kind = MSG_OP_STATUS, .op_status = {.id = FIRST_ID}};
+    PROC_SET_EACH (node, all_nodes(w)) {
+        if (w->nodes[node.v].up) {
+            world_send(w->world, LINK_OPERATOR, node, &m);
+        }
+    }
+}
+
 /* Only the publisher writes settings, so the schedules use forwards if they may. Their keys are
  * drawn evenly, to spread the requests that overlap. The last rank is never drawn. */
 static void add_due(struct workload *w, struct instant now, struct schedule *s)
@@ -282,14 +323,14 @@ static void add_due(struct workload *w, struct instant now, struct schedule *s)
                                 .value = (int64_t)o.number,
                                 .value2 = now.us - s->due.us,
                                 .epoch = (uint32_t)duration_to_ms(s->config.timeout)});
-    schedule_add(s, now, o, known_nodes(w));
+    schedule_add(s, now, o, targets(w, s));
     w->number = o.number; /* also if it could not be sent */
 }
 
 static void retry(struct workload *w, struct instant now)
 {
-    schedule_retry(&w->writes, now, known_nodes(w));
-    schedule_retry(&w->reads, now, known_nodes(w));
+    schedule_retry(&w->writes, now, targets(w, &w->writes));
+    schedule_retry(&w->reads, now, targets(w, &w->reads));
 
     const struct instant next =
         instant_min(schedule_deadline(&w->writes, now), schedule_deadline(&w->reads, now));
@@ -413,6 +454,18 @@ void workload_answer(struct workload *w, struct instant now, struct proc_id peer
         }
         return;
     }
+}
+
+void workload_status(struct workload *w, struct proc_id peer, const struct msg_op_node_status *m)
+{
+    if (!proc_set_has(all_nodes(w), peer) || m->id != FIRST_ID) {
+        return;
+    }
+
+    /* A spare calls itself a follower, and refuses every read. */
+    const bool is_member = proc_set_has(m->voters | m->standbys, peer);
+    w->nodes[peer.v].state = is_member ? (enum raft_role)m->raft : RAFT_STATE_UNAVAILABLE;
+    w->nodes[peer.v].term = m->term;
 }
 
 void workload_link(struct workload *w, struct proc_id peer, bool up)
@@ -625,6 +678,10 @@ void workload_tick(struct workload *w, struct instant now)
 
     if (instant_reached(now, w->phase_until)) {
         workload_end(w, now);
+    }
+
+    if (w->phase == WORKLOAD_WRITING) {
+        survey(w, now);
     }
 
     w->next = instant_add(now, duration_ms(CLOSING_MS));

@@ -35,6 +35,7 @@ struct workload_plan {
     uint64_t seed;
     bool even;               /* the writes have a schedule */
     bool local;              /* the kind of the scheduled reads */
+    enum raft_role read_at;  /* they go to nodes in this state; UNAVAILABLE: to any */
     bool sparing;            /* the log is too slow for the scheduled writes and their reads */
     struct duration timeout; /* of the schedules; 0: that of the profile */
     struct duration at_most; /* how long it writes; 0: until it is ended */
@@ -51,7 +52,9 @@ struct workload_request {
 
 struct workload_node {
     bool up;
-    bool silent;     /* its link has timed out */
+    bool silent;          /* its link has timed out */
+    enum raft_role state; /* in `term`, as it last said; only with `read_at` */
+    uint64_t term;
     uint32_t unread; /* the keys that are yet to be read back here, a bit each */
     struct workload_request pending[WORKLOAD_PENDING_MAX]; /* the writes come first */
 };
@@ -64,6 +67,7 @@ struct workload {
     struct workload_plan plan;
     struct instant next, phase_until;
     struct instant burst_at;
+    struct instant survey_at;    /* when to ask for the states of the nodes again */
     struct instant spares_until; /* no scheduled write is read back before then */
     bool ending;                 /* WRITING waits only for the open operations of the schedules */
     uint64_t number;             /* of the last request */
@@ -91,6 +95,7 @@ void workload_silence(struct workload *w, struct proc_id peer);
 /* Handle a node's answer. Unexpected answers are ignored. */
 void workload_answer(struct workload *w, struct instant now, struct proc_id peer,
                      const struct msg_op_done *m);
+void workload_status(struct workload *w, struct proc_id peer, const struct msg_op_node_status *m);
 struct instant workload_deadline(const struct workload *w);
 void workload_tick(struct workload *w, struct instant now);
 

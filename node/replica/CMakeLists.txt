@@ -1,8 +1,10 @@
 rehome_library(replica PURE
     SOURCES
         member.c
+        member_confirm.c
         member_lead.c
         member_queue.c
+        member_read.c
         member_standing.c
         replica.c
         replica_entry.c

@@ -3,8 +3,10 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/valid.h"
+#include "node/replica/member_confirm.h"
 #include "node/replica/member_lead.h"
 #include "node/replica/member_queue.h"
+#include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_rejoin.h"
 #include "proto/codec.h"
@@ -83,7 +85,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
 
 static void on_confirmed(void *context, bool ok, uint64_t index)
 {
-    member_lead_confirmed(context, ok, index);
+    member_confirm_barrier(context, ok, index);
 }
 
 /* -- Start and stop. -- */
@@ -105,7 +107,9 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->renew_seq = m->lease_term = m->led_term = m->dropped = 0;
     /* The leader may still answer a read of this node's previous life. */
     m->read_seq = (uint64_t)config->incarnation.v << 32;
-    m->reads_n = 0;
+    m->reads_first = m->reads_n = 0;
+    m->rounds.last = m->rounds.first = m->rounds.n = 0;
+    m->rounds.due = false;
     m->withdrawn = false;
     memset(m->services, 0, sizeof m->services);
 
@@ -113,7 +117,7 @@ enum err member_init(struct member *m, const struct member_config *config)
         struct member_peer *p = &m->peers[valid_index(i, PROCS_MAX)];
         p->up = p->down_proposed = false;
         p->waits.commands_n = 0;
-        p->queued_seq = p->read_seq = p->read_covered = 0;
+        p->queued_seq = p->read_seq = p->read_covered = p->round = 0;
         p->proven = p->counted = (struct instant){0};
     }
 
@@ -225,8 +229,9 @@ static void on_granted(struct member *m, const struct msg_lease_granted *granted
 
 /* -- After the loss of the disk. -- */
 
-/* A leader answers a read only when it has committed a barrier that it appended afterwards. That is
- * the commit for which replica_rejoin waits. The node knows no leader yet, so it asks everybody. */
+/* A leader answers a read by an entry only when it has committed a barrier that it appended
+ * afterwards. That is the commit for which replica_rejoin waits. The node knows no leader yet, so
+ * it asks everybody. */
 static void ask_for_commit(struct member *m, struct proc_id peer)
 {
     if (!replica_rejoin_needs_commit(&m->replica) || !m->peers[peer.v - 1].up) {
@@ -235,7 +240,7 @@ static void ask_for_commit(struct member *m, struct proc_id peer)
 
     m->out.kind = MSG_READ_INDEX;
     m->out.correlation = 0;
-    m->out.read_index.seq = ++m->read_seq;
+    m->out.read_index = (struct msg_read_index){.seq = ++m->read_seq};
     world_send(m->config.world, LINK_MEMBER, peer, &m->out);
 }
 
@@ -246,7 +251,7 @@ static void on_read_answer(struct member *m, const struct msg_read_index_answer 
         replica_rejoin_committed(&m->replica, answer->index);
     }
 
-    member_queue_read_answer(m, answer);
+    member_read_answer(m, answer);
 }
 
 /* -- Services. -- */
@@ -294,6 +299,12 @@ void member_withdraw(struct member *m, bool withdrawn)
 
 /* -- From the driver. -- */
 
+static void resend(struct member *m, struct instant at)
+{
+    member_queue_resend(m, at);
+    member_read_resend(m, at);
+}
+
 void member_message(struct member *m, struct instant now, struct proc_id peer,
                     const struct msg *msg)
 {
@@ -314,7 +325,7 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         member_queue_answer(m, &msg->proposed, false);
     } else if (msg->kind == MSG_NOT_LEADER) {
         if (proc_id_eq(m->sent_to, peer) && msg->not_leader.seq == m->seq) {
-            member_queue_resend(m, instant_add(now, duration_ms(MEMBER_NOT_LEADER_WAIT_MS)));
+            resend(m, instant_add(now, duration_ms(MEMBER_NOT_LEADER_WAIT_MS)));
         }
     } else if (msg->kind == MSG_LEASE_RENEW) {
         member_lead_renew(m, now, peer, &msg->lease_renew);
@@ -323,9 +334,13 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
     } else if (msg->kind == MSG_DISMISSED) {
         replica_members_dismiss(&m->replica, peer, msg->dismissed.index);
     } else if (msg->kind == MSG_READ_INDEX) {
-        member_lead_read(m, peer, msg->read_index.seq);
+        member_confirm_request(m, peer, &msg->read_index);
     } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
         on_read_answer(m, &msg->read_index_answer);
+    } else if (msg->kind == MSG_READ_ROUND) {
+        member_confirm_round(m, peer, &msg->read_round);
+    } else if (msg->kind == MSG_READ_ROUND_ANSWER) {
+        member_confirm_round_answer(m, peer, &msg->read_round_answer);
     } else {
         m->dropped++;
     }
@@ -340,9 +355,10 @@ void member_link_up(struct member *m, struct instant now, struct proc_id peer)
     m->peers[peer.v - 1].up = true;
     m->peers[peer.v - 1].counted = now;
     ask_for_commit(m, peer);
+    member_confirm_link_up(m);
 
     if (proc_id_eq(replica_leader(&m->replica), peer)) {
-        member_queue_resend(m, now);
+        resend(m, now);
         renew(m, now);
     }
 }
@@ -356,10 +372,10 @@ void member_link_down(struct member *m, struct instant now, struct proc_id peer)
     struct member_peer *p = &m->peers[peer.v - 1];
     p->up = false;
     p->waits.commands_n = 0;
-    p->read_seq = 0;
+    member_confirm_link_down(m, peer);
 
     if (proc_id_eq(m->sent_to, peer) || proc_id_eq(replica_leader(&m->replica), peer)) {
-        member_queue_resend(m, now);
+        resend(m, now);
     }
 }
 
@@ -371,7 +387,7 @@ void member_peer_lost(struct member *m, struct instant now, struct proc_id peer)
 struct instant member_deadline(const struct member *m)
 {
     struct instant at = instant_min(m->renew_at, replica_deadline(&m->replica));
-    at = instant_min(at, member_queue_deadline(m));
+    at = instant_min(at, instant_min(member_queue_deadline(m), member_read_deadline(m)));
     return m->leased ? instant_min(at, m->lease_until) : at;
 }
 
@@ -429,6 +445,7 @@ void member_poll(struct member *m, struct instant now)
     const uint64_t led_term = leads ? replica_term(&m->replica) : 0;
     if (m->led_term != 0 && m->led_term != led_term) {
         member_lead_end(m);
+        member_confirm_end(m);
     }
     m->led_term = led_term;
 
@@ -461,7 +478,10 @@ void member_poll(struct member *m, struct instant now)
 
     member_lead_poll(m);
     member_queue_send(m, now);
+    member_read_send(m, now);
+    member_confirm_poll(m);
     replica_poll(&m->replica, now);
+    member_read_deliver(m, now);
 }
 
 /* -- From the roles. -- */
@@ -477,15 +497,6 @@ enum err member_propose(struct member *m, struct instant now, const struct msg_c
     return member_queue_add(m, now, command, tag, false);
 }
 
-enum err member_read(struct member *m, struct instant now, uint64_t tag)
-{
-    if (m->reads_n == MEMBER_READS_MAX) {
-        return ERR_FULL;
-    }
-    m->reads[m->reads_n++] = (struct member_read_item){.tag = tag, .since = now};
-    return ERR_OK;
-}
-
 enum err member_transfer(struct member *m, struct proc_id to)
 {
     return replica_transfer(&m->replica, to);
@@ -499,6 +510,11 @@ void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg
 bool member_is_spare(const struct member *m)
 {
     return replica_members_own(&m->replica) == MEMBERSHIP_SPARE;
+}
+
+bool member_reaches(const struct member *m, struct proc_id node)
+{
+    return proc_id_some(node) && (proc_id_eq(node, m->config.self) || m->peers[node.v - 1].up);
 }
 
 const struct replica *member_replica(const struct member *m)

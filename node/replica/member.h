@@ -16,9 +16,10 @@
 #include "node/replica/member_standing.h"
 #include "node/replica/replica.h"
 
-#define MEMBER_QUEUE_MAX 10240 /* commands of the local roles not yet answered */
-#define MEMBER_READS_MAX 64    /* pending linearizable reads of this node */
-#define MEMBER_RENEWALS  32    /* lease renewals in flight */
+#define MEMBER_QUEUE_MAX    10240 /* commands of the local roles not yet answered */
+#define MEMBER_READS_MAX    2048  /* pending linearizable reads of this node */
+#define MEMBER_REQUESTS_MAX 1024  /* for a read index, that wait at the leader for a round */
+#define MEMBER_RENEWALS     32    /* lease renewals in flight */
 /* Changes between two polls; more are reported as one REGISTRY_CHANGE_ALL. */
 #define MEMBER_CHANGES_MAX (2 * DEVICES_MAX + 1024)
 
@@ -72,6 +73,7 @@ struct member_peer {
     uint64_t queued_seq;   /* its last batch that was given to the replica */
     uint64_t read_seq;     /* its read that waits to be confirmed; 0: none */
     uint64_t read_covered; /* the read covered by the running confirmation; 0: none */
+    uint64_t round;        /* the last of our rounds that it has answered */
 };
 
 struct member_service_state {
@@ -86,6 +88,22 @@ struct member_read_item {
     struct instant since;
     uint64_t seq;   /* of the first READ_INDEX request that covers it; 0: none sent yet */
     uint64_t index; /* the read waits until this index is applied; 0: not known yet */
+};
+
+/* A node's request for a read index, at the leader. */
+struct member_request {
+    struct proc_id node; /* none: its link has closed since */
+    uint64_t seq;
+    uint64_t index; /* the commit index when it came */
+    uint64_t round; /* the first that begins after it */
+};
+
+/* See member_confirm.h. */
+struct member_rounds {
+    uint64_t last; /* the number of the last round that began */
+    bool due;      /* another must begin */
+    uint32_t first, n;
+    struct member_request waiting[MEMBER_REQUESTS_MAX]; /* a ring */
 };
 
 /* About 10 MiB. Allocate it as zeroed pages: only the parts in use are ever touched. */
@@ -127,13 +145,14 @@ struct member {
     bool serving, confirm_busy;
     struct instant served_since;
     struct member_peer peers[PROCS_MAX];
+    struct member_rounds rounds;
 
     /* Services of this node. */
     struct member_service_state services[SERVICE_COUNT];
     bool withdrawn;
 
-    /* Reads. */
-    uint32_t reads_n;
+    /* Reads, a ring. */
+    uint32_t reads_first, reads_n;
     struct member_read_item reads[MEMBER_READS_MAX];
     uint64_t read_seq;
     bool read_asked; /* a READ_INDEX request is in flight */
@@ -178,8 +197,8 @@ void member_service(struct member *m, struct instant now, enum service service,
 /* Have the registry show this node as down while it is stranded. A leader declares only silent
  * nodes dead, so a node whose link is too slow for a lease must free its route points itself. */
 void member_withdraw(struct member *m, bool withdrawn);
-/* Request a linearizable read; the `read` hook is called exactly once. ERR_FULL: MEMBER_READS_MAX
- * reads are pending. */
+/* Request a linearizable read; the `read` hook is called exactly once for each, in the order
+ * of the requests. ERR_FULL: MEMBER_READS_MAX reads are pending. */
 MUST_CHECK enum err member_read(struct member *m, struct instant now, uint64_t tag);
 
 /* For an operator; as replica_transfer and replica_read_log. */
@@ -190,6 +209,8 @@ void member_read_log(struct member *m, uint64_t after, uint32_t skip, struct msg
 bool member_has_lease(const struct member *m, struct instant now);
 /* Whether this node was never added to the cluster, or was removed. */
 bool member_is_spare(const struct member *m);
+/* Whether that is this node, or one with which LINK_MEMBER is up. */
+bool member_reaches(const struct member *m, struct proc_id node);
 const struct replica *member_replica(const struct member *m);
 
 #endif

@@ -1,5 +1,5 @@
-/* member_lead: the leader's half of a member: accepts and answers batches, grants leases, detects
- * dead nodes, confirms reads. For member.c and member_queue.c only. */
+/* member_lead: the leader's half of a member: accepts and answers batches, grants leases, and
+ * detects dead nodes. For member.c and member_queue.c only. */
 #ifndef NODE_REPLICA_MEMBER_LEAD_H
 #define NODE_REPLICA_MEMBER_LEAD_H
 
@@ -14,9 +14,6 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
 void member_lead_applied(struct member *m, const struct msg_proposed *proposed);
 void member_lead_renew(struct member *m, struct instant now, struct proc_id from,
                        const struct msg_lease_renew *renew);
-/* A node, possibly this one, requests the index for a linearizable read. */
-void member_lead_read(struct member *m, struct proc_id from, uint64_t seq);
-void member_lead_confirmed(struct member *m, bool ok, uint64_t index);
 
 /* This node has started to serve as the leader; has stopped leading. */
 void member_lead_begin(struct member *m, struct instant now);

@@ -4,8 +4,6 @@
 #include "node/base/valid.h"
 #include "node/replica/member_lead.h"
 
-#include <string.h>
-
 /* Commits that are slow get this many times `give_up`, until one takes only that fraction of it. */
 #define SLOW_FACTOR 8
 
@@ -90,8 +88,6 @@ void member_queue_resend(struct member *m, struct instant at)
 {
     m->sent_to = (struct proc_id){0};
     m->retry_at = at;
-    m->read_asked = false;
-    m->read_retry_at = at;
 }
 
 /* -- Delivering. -- */
@@ -109,29 +105,6 @@ static void deliver_internal(struct member *m, struct instant now, const struct 
     s->retry_at = now;
     if (item->result.reason != REASON_NONE) {
         s->retry_at = instant_add(now, m->config.topology->timers.lease_renew);
-    }
-}
-
-static void deliver_reads(struct member *m, struct instant now)
-{
-    uint64_t applied = replica_applied(&m->replica);
-    for (uint32_t i = 0; i < m->reads_n;) {
-        struct member_read_item read = VALID_AT(m->reads, i);
-        bool late = instant_since(now, read.since).us > m->give_up.us;
-        if (!late && (read.index == 0 || read.index > applied)) {
-            i++;
-            continue;
-        }
-
-        bool ready = read.index != 0 && read.index <= applied;
-        memmove(&VALID_AT(m->reads, i), &m->reads[i + 1],
-                (m->reads_n - i - 1) * sizeof m->reads[0]);
-        m->reads_n--;
-        if (ready) {
-            m->config.hooks.read(m->config.hooks.context, now, read.tag, REASON_NONE, read.index);
-        } else {
-            m->config.hooks.read(m->config.hooks.context, now, read.tag, REASON_NO_QUORUM, 0);
-        }
     }
 }
 
@@ -166,8 +139,6 @@ void member_queue_deliver(struct member *m, struct instant now)
     if (m->head == m->tail) {
         m->head = m->answered = m->left = m->sent = m->tail = 0;
     }
-
-    deliver_reads(m, now);
 }
 
 /* -- Sending. -- */
@@ -179,12 +150,6 @@ static void begin_batch(struct member *m, struct instant now, uint64_t commands_
     m->sent += m->oldest_n;
     m->sent_to = (struct proc_id){0};
     m->retry_at = now;
-}
-
-static bool reachable(const struct member *m, struct proc_id leader)
-{
-    return proc_id_some(leader) &&
-           (proc_id_eq(leader, m->config.self) || m->peers[leader.v - 1].up);
 }
 
 static uint64_t batches_n(const struct member *m)
@@ -219,38 +184,6 @@ static void send_batch(struct member *m, struct instant now, struct proc_id lead
     }
 }
 
-static void send_reads(struct member *m, struct instant now, struct proc_id leader)
-{
-    bool any = false;
-    if (m->read_asked && instant_reached(now, m->read_retry_at)) {
-        m->read_asked = false;
-    }
-
-    for (uint32_t i = 0; i < m->reads_n && !m->read_asked; i++) {
-        struct member_read_item *read = &VALID_AT(m->reads, i);
-        if (read->seq == 0) {
-            read->seq = m->read_seq + 1;
-        }
-        any = any || read->index == 0;
-    }
-    if (!any) {
-        return;
-    }
-
-    m->read_seq++;
-    m->read_asked = true;
-    m->read_retry_at = instant_add(now, m->config.topology->timers.raft_election);
-    if (proc_id_eq(leader, m->config.self)) {
-        member_lead_read(m, leader, m->read_seq);
-        return;
-    }
-
-    m->out.kind = MSG_READ_INDEX;
-    m->out.correlation = 0;
-    m->out.read_index.seq = m->read_seq;
-    world_send(m->config.world, LINK_MEMBER, leader, &m->out);
-}
-
 void member_queue_send(struct member *m, struct instant now)
 {
     struct proc_id leader = replica_leader(&m->replica);
@@ -258,7 +191,7 @@ void member_queue_send(struct member *m, struct instant now)
         begin_batch(m, now, MAX_command);
     }
 
-    if (!reachable(m, leader)) {
+    if (!member_reaches(m, leader)) {
         return;
     }
 
@@ -273,32 +206,6 @@ void member_queue_send(struct member *m, struct instant now)
            batches_n(m) < MEMBER_BATCHES_MAX) {
         m->sent += MAX_command;
         send_batch(m, now, leader, batches_n(m) - 1);
-    }
-
-    if (m->reads_n > 0) {
-        send_reads(m, now, leader);
-    }
-}
-
-/* An answer holds for every read that began before its request, even if that request has been
- * repeated since. Otherwise no read would end while a commit takes longer than the retry. */
-void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer)
-{
-    if (answer->seq > m->read_seq) {
-        return;
-    }
-    if (answer->reason != REASON_NONE || answer->index == 0) {
-        return; /* retried at read_retry_at */
-    }
-
-    if (answer->seq == m->read_seq) {
-        m->read_asked = false;
-    }
-    for (uint32_t i = 0; i < m->reads_n; i++) {
-        struct member_read_item *read = &VALID_AT(m->reads, i);
-        if (read->seq != 0 && read->seq <= answer->seq && read->index == 0) {
-            read->index = answer->index;
-        }
     }
 }
 
@@ -324,10 +231,9 @@ void member_queue_tick(struct member *m, struct instant now)
 
 struct instant member_queue_deadline(const struct member *m)
 {
-    if (!reachable(m, replica_leader(&m->replica))) {
+    if (!member_reaches(m, replica_leader(&m->replica))) {
         return INSTANT_NEVER; /* nothing can be sent until a link comes up or the leader changes */
     }
 
-    const struct instant at = in_flight(m) ? m->retry_at : INSTANT_NEVER;
-    return m->reads_n > 0 && m->read_asked ? instant_min(at, m->read_retry_at) : at;
+    return in_flight(m) ? m->retry_at : INSTANT_NEVER;
 }

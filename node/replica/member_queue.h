@@ -1,4 +1,4 @@
-/* member_queue: the pending commands and reads of the local roles. Only the member calls it. */
+/* member_queue: the pending commands of the local roles. Only the member calls it. */
 #ifndef NODE_REPLICA_MEMBER_QUEUE_H
 #define NODE_REPLICA_MEMBER_QUEUE_H
 
@@ -16,11 +16,10 @@ MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
 void member_queue_answer(struct member *m, const struct msg_proposed *proposed, bool own_log);
 /* The node to which the batches were sent is gone or does not lead: resend them at `at`. */
 void member_queue_resend(struct member *m, struct instant at);
-void member_queue_read_answer(struct member *m, const struct msg_read_index_answer *answer);
 
 /* Deliver the results that are answered and applied locally. */
 void member_queue_deliver(struct member *m, struct instant now);
-/* Form the next batch and send it, or resend a batch that is due; request pending reads. */
+/* Form the next batch and send it, or resend a batch that is due. */
 void member_queue_send(struct member *m, struct instant now);
 /* Give up on requests that are too old. */
 void member_queue_tick(struct member *m, struct instant now);

@@ -209,6 +209,8 @@ class ScenarioDraw(SiteDraw):
 
         newer = self.optional(0.25, reads=self.within(1, 50), read=self.one_of(["local", "linearizable"]),
                               client_timeout=f"{self.within(1, 60000)}ms", fickle_percent=self.percent())
+        if self.version >= (1, 5, 0):
+            newer |= self.optional(0.2, read_at=self.one_of(["leader", "follower"]))
         return fields | self.since((1, 4, 0), newer)
 
     def draw(self) -> dict[str, Fields]:

@@ -91,9 +91,12 @@ class SiteDraw(Chance):
         return traffic | self.since((1, 4, 0), self.optional(0.2, fickle_percent=self.percent()))
 
     def raft(self) -> Fields:
-        return self.optional(0.3, election_timeout=f"{self.within(150, 1000)}ms", election_spread=f"{self.within(20, 1000)}ms",
-                             heartbeat=f"{self.within(10, 30)}ms", pre_vote=self.chance(0.3), fast_failover=self.chance(0.3),
-                             voters=self.within(3, 7), snapshot_every=self.within(64, 5000), snapshot_keeps=self.within(1, 64))
+        fields = self.optional(0.3, election_timeout=f"{self.within(150, 1000)}ms", election_spread=f"{self.within(20, 1000)}ms",
+                               heartbeat=f"{self.within(10, 30)}ms", pre_vote=self.chance(0.3), fast_failover=self.chance(0.3),
+                               voters=self.within(3, 7), snapshot_every=self.within(64, 5000), snapshot_keeps=self.within(1, 64))
+        if self.version >= (1, 5, 0):  # a draw for an older release would change all its files
+            fields |= self.optional(0.5, reads=self.one_of(["entry", "index"]))
+        return fields
 
     def servers(self, site: Site) -> Fields:
         hosts = iter(range(1, 255))

@@ -21,6 +21,7 @@ ADDED = {
     "writes": "20",
     "reads": "5",
     "read": "local",
+    "read_at": "follower",
     "client_timeout": "200ms",
     "snapshot_every": "40",
     "fickle_percent": "20",

@@ -554,6 +554,8 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
     snprintf(s->seed, sizeof s->seed, "%" PRIu64, seed);
     set_phases(d.harsh, s);
     draw_site(&d, &s->site);
+    /* No random number decides this, so that a seed keeps its site and its faults. */
+    s->site.reads = seed % 2 == 0 ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
     scenario_topology(&s->site, NULL, t);
 
     options.duration_us = d.harsh->faults_us;

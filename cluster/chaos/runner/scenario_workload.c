@@ -60,6 +60,7 @@ static struct workload_plan plan_of(const struct scenario *s)
                                   .reads = s->reads,
                                   .even = !scenario_file_is_random(s),
                                   .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
+                                  .read_at = s->read_at,
                                   .sparing = outruns_log(s),
                                   .timeout = {max(scenario_entries_us(s->client_timeout), 0)}};
 }
@@ -79,6 +80,7 @@ static bool order(const struct scenario_step_state *st, struct workload_plan pla
                                    .even = plan.even,
                                    .reads = plan.reads,
                                    .local = plan.local,
+                                   .read_at = plan.read_at,
                                    .timeout_ms = (uint32_t)duration_to_ms(plan.timeout)}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
     snprintf(m.op_command.to, sizeof m.op_command.to, "%u", at_most_s(st->scenario, t));

@@ -227,6 +227,7 @@ void scenario_topology(const struct scenario_site *site, const char *profile, st
     const enum err err = sim_topology_make(&size, ret);
     ASSERT(err == ERR_OK);
     ret->raft.snapshot_every = site->snapshot_every;
+    ret->raft.reads = site->reads;
     ret->policies.partition = site->islands ? PARTITION_ISLANDS : PARTITION_REFUSE;
 }
 

@@ -268,8 +268,9 @@ struct scenario_site {
     uint64_t traffic_seed; /* 0: the seed of the run, unless the file says 0 */
     bool traffic_seed_given;
     uint32_t snapshot_every; /* entries of the log; 0: the default */
-    bool islands;            /* the policy `partition` */
-    uint32_t cti_clients;    /* all-events clients of each PG pair; 0: no CTI Server */
+    enum topology_reads reads;
+    bool islands;         /* the policy `partition` */
+    uint32_t cti_clients; /* all-events clients of each PG pair; 0: no CTI Server */
 };
 
 /* The log with which a simulated node starts (scenario_logs.h). */
@@ -325,6 +326,7 @@ struct scenario {
     uint32_t writes;         /* of the workload, a second */
     uint32_t reads;          /* the same, on a schedule */
     enum scenario_read read; /* their kind, and that of the steps; NONE: linearizable */
+    enum raft_role read_at;  /* where the scheduled reads go; UNAVAILABLE: to any node */
     char client_timeout[FAULT_PARAMS_LEN]; /* of the workload; "": the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;

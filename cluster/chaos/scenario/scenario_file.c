@@ -34,6 +34,8 @@ static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)};
 #define PARTITION_WORD(prefix, name, word, meaning) {#word, prefix##_##name},
 static const cyaml_strval_t partition_words[] = {PARTITION_MAP(PARTITION_WORD)};
 #undef PARTITION_WORD
+static const cyaml_strval_t read_at_words[] = {{"leader", RAFT_STATE_LEADER},
+                                               {"follower", RAFT_STATE_FOLLOWER}};
 static const cyaml_strval_t bug_words[] = {{"counts-old-terms", SCENARIO_BUG_COUNTS_OLD_TERMS}};
 
 static const cyaml_schema_field_t trigger_fields[] = {
@@ -90,6 +92,8 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("reads", MAYBE, struct scenario, reads),             \
     CYAML_FIELD_ENUM("read", CYAML_FLAG_STRICT | MAYBE, struct scenario, read, \
                      scenario_steps_reads, COUNT(scenario_steps_reads)),  \
+    CYAML_FIELD_ENUM("read_at", CYAML_FLAG_STRICT | MAYBE, struct scenario, read_at, \
+                     read_at_words, COUNT(read_at_words)),                \
     CYAML_FIELD_STRING("client_timeout", MAYBE, struct scenario, client_timeout, 1), \
     CYAML_FIELD_UINT("snapshot_every", MAYBE, struct scenario, snapshot_every), \
     CYAML_FIELD_UINT("fickle_percent", MAYBE, struct scenario, fickle_percent), \

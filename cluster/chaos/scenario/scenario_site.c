@@ -2,6 +2,7 @@
 
 #include "cluster/sim/sim_topology.h"
 #include "node/base/number.h"
+#include "node/config/topology_raw.h"
 
 #include <inttypes.h>
 
@@ -27,6 +28,8 @@ const cyaml_schema_field_t scenario_site_fields[] = {
     TEXT(phone_calls_per_second),
     NUMBER(traffic_seed, CYAML_FLAG_OPTIONAL),
     NUMBER(snapshot_every, CYAML_FLAG_OPTIONAL),
+    CYAML_FIELD_ENUM("reads", CYAML_FLAG_STRICT | CYAML_FLAG_OPTIONAL, struct scenario_site, reads,
+                     topology_raw_reads, CYAML_ARRAY_LEN(topology_raw_reads)),
     CYAML_FIELD_BOOL("islands", CYAML_FLAG_OPTIONAL, struct scenario_site, islands),
     CYAML_FIELD_END};
 
@@ -95,6 +98,9 @@ void scenario_site_print(FILE *out, const struct scenario_site *site)
     }
     if (site->snapshot_every != 0) {
         fprintf(out, ", snapshot_every: %u", site->snapshot_every);
+    }
+    if (site->reads == TOPOLOGY_READS_INDEX) {
+        fputs(", reads: index", out);
     }
     fputs("}\n", out);
 }

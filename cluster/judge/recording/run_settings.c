@@ -44,6 +44,7 @@ static void add_raft(json_t *all, const struct topology *t)
     add(all, "raft.heartbeat", time_of(t->timers.raft_heartbeat));
     add(all, "raft.pre_vote", flag_of(!r->no_pre_vote));
     add(all, "raft.fast_failover", flag_of(!r->no_fast_failover));
+    add(all, "raft.reads", json_string(r->reads == TOPOLOGY_READS_INDEX ? "index" : "entry"));
     add(all, "raft.voters", count_of(members_count(members_first(t).voters)));
     add(all, "raft.snapshot_every", count_of(every));
     add(all, "raft.snapshot_keeps", count_of(r->snapshot_keeps != 0 ? r->snapshot_keeps : keeps));

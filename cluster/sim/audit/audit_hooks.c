@@ -2,6 +2,7 @@
  * result and read keeps the promises of node/replica/member.h. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/replica/member_read.h"
 #include "node/replica/replica_fsm.h"
 #include "node/replica/replica_seam.h"
 
@@ -187,7 +188,8 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
                           "a read is given up too early");
     }
     for (uint32_t i = 0; i < m->reads_n; i++) {
-        audit_rule_always(n->c, m->reads[i].tag != tag, "a read stays pending after its result");
+        audit_rule_always(n->c, member_read_at(m, i)->tag != tag,
+                          "a read stays pending after its result");
     }
 
     n->member.reads++;

@@ -5,6 +5,7 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/replica/member_queue.h"
+#include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
 
 #include <string.h>
@@ -66,15 +67,49 @@ static void read_grant(struct audit_node *n, struct proc_id to, const struct msg
                       "a lease is granted or withheld wrongly");
 }
 
+/* The three conditions of ReadIndex, from the messages that came and went. */
+static void judge_round(struct audit_node *n, const struct audit_peer *reader, uint64_t index)
+{
+    const struct replica *r = &n->node->member.replica;
+    const struct members members = replica_members(r);
+    uint64_t confirmed = proc_set_of(n->c.proc);
+    PROC_SET_EACH (voter, members.voters) {
+        if (n->peers[voter.v].round > reader->read_round) {
+            confirmed |= proc_set_of(voter);
+        }
+    }
+
+    audit_rule_safety(n->c, reader->read_in_own_term,
+                      "a leader gives a read index before it has committed an entry of its term");
+    audit_rule_safety(n->c, index >= reader->read_commit, "a read index is below the commit index");
+    audit_rule_safety(n->c, members_majority(members, confirmed),
+                      "a read is confirmed without a majority for a later round");
+}
+
+static void read_round_answer(struct audit_node *n, struct proc_id to,
+                              const struct msg_read_round_answer *a)
+{
+    const struct replica *r = &n->node->member.replica;
+    audit_rule_safety(n->c, !r->rejoin.abstains, "a node that abstains confirms a round");
+    audit_rule_safety(n->c, a->term == replica_term(r) && to.v == n->raft.leader,
+                      "a node confirms a leader that it does not follow");
+}
+
 static void read_index_answer(struct audit_node *n, struct audit_peer *p,
                               const struct msg_read_index_answer *m)
 {
     audit_rule_always(n->c, m->seq != 0 && p->read_seq != 0,
                       "a read is answered twice, or was never asked for");
-    if (m->seq == p->read_seq) {
-        audit_rule_safety(n->c, m->reason != REASON_NONE || m->index > p->read_after,
+    if (m->seq != p->read_seq) {
+        return;
+    }
+
+    p->read_seq = 0;
+    if (m->reason == REASON_NONE && p->read_by_round) {
+        judge_round(n, p, m->index);
+    } else if (m->reason == REASON_NONE) {
+        audit_rule_safety(n->c, m->index > p->read_after,
                           "a read is confirmed by an entry from before it");
-        p->read_seq = 0;
     }
 }
 
@@ -103,11 +138,22 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
         read_grant(n, to, &msg->lease_granted);
         break;
     case MSG_READ_INDEX:
-        audit_rule_always(
-            n->c, (m->reads_n > 0 && m->reads[m->reads_n - 1].index == 0) || m->replica.rejoin.deaf,
-            "an index is asked for, and no read needs it");
-        audit_rule_when(n->c, AUDIT_UNHURT, !s->reading, "an index is asked for twice");
+        audit_rule_always(n->c,
+                          (m->reads_n > 0 && member_read_at(m, m->reads_n - 1)->index == 0) ||
+                              m->replica.rejoin.deaf,
+                          "an index is asked for, and no read needs it");
+        audit_rule_when(n->c, AUDIT_UNHURT,
+                        !s->reading ||
+                            (msg->read_index.by_round &&
+                             member_read_at(m, m->reads_n - 1)->seq == msg->read_index.seq),
+                        "an index is asked for twice");
         s->reading = true;
+        break;
+    case MSG_READ_ROUND:
+        s->round = msg->read_round.round;
+        break;
+    case MSG_READ_ROUND_ANSWER:
+        read_round_answer(n, to, &msg->read_round_answer);
         break;
     case MSG_READ_INDEX_ANSWER:
         read_index_answer(n, &n->peers[to.v], &msg->read_index_answer);
@@ -150,6 +196,18 @@ static enum msg_kind answer_to(const struct member *m, const struct msg *msg)
     return applied ? MSG_PROPOSED : MSG_NONE;
 }
 
+static void note_read(const struct audit_node *n, struct audit_peer *p,
+                      const struct msg_read_index *request)
+{
+    const struct replica *r = &n->node->member.replica;
+    p->read_seq = request->seq;
+    p->read_by_round = request->by_round;
+    p->read_after = replica_last(r);
+    p->read_commit = replica_committed(r);
+    p->read_round = n->member.round;
+    p->read_in_own_term = (uint64_t)n->last[EVENT_RAFT_SERVING].value2 == replica_term(r);
+}
+
 void audit_member_received(struct audit_node *n, const struct audit_input *in)
 {
     const struct member *m = &n->node->member;
@@ -166,8 +224,10 @@ void audit_member_received(struct audit_node *n, const struct audit_input *in)
     s->dropped = m->dropped;
 
     if (in->msg->kind == MSG_READ_INDEX) {
-        p->read_seq = in->msg->read_index.seq;
-        p->read_after = replica_last(&m->replica);
+        note_read(n, p, &in->msg->read_index);
+    } else if (in->msg->kind == MSG_READ_ROUND_ANSWER &&
+               in->msg->read_round_answer.term == replica_term(&m->replica)) {
+        p->round = in->msg->read_round_answer.round;
     } else if (in->msg->kind == MSG_READ_INDEX_ANSWER) {
         s->reading = false;
     } else if (in->msg->kind == MSG_NOT_LEADER) {
@@ -312,13 +372,13 @@ static void judge_commands(struct audit_node *n, struct instant now)
 static void judge_reads(struct audit_node *n, struct instant now)
 {
     const struct member *m = &n->node->member;
-    const struct member_read_item *oldest = &m->reads[0];
+    const struct member_read_item *oldest = member_read_at(m, 0);
 
     audit_rule_always(n->c,
                       !is_overdue(n, oldest->since, now, m->give_up) &&
                           (oldest->index == 0 || oldest->index > replica_applied(&m->replica)),
                       "the result of a read is held back");
-    if (m->reads[m->reads_n - 1].index == 0 && reaches(n, replica_leader(&m->replica))) {
+    if (member_read_at(m, m->reads_n - 1)->index == 0 && reaches(n, replica_leader(&m->replica))) {
         audit_rule_always(n->c, m->read_asked && member_deadline(m).us <= m->read_retry_at.us,
                           "a read is not sent to the leader, or has no timer");
     }
@@ -357,7 +417,7 @@ void audit_member_turn(struct audit_node *n, struct instant now)
     }
 
     s->turn = now;
-    s->oldest_read = m->reads_n > 0 ? m->reads[0].since : INSTANT_NEVER;
+    s->oldest_read = m->reads_n > 0 ? member_read_at(m, 0)->since : INSTANT_NEVER;
     s->pending_reads = m->reads_n;
     s->reads = 0;
 }
@@ -450,8 +510,9 @@ void audit_member_look(struct audit_node *n)
         covered = covered || p->read_covered != 0;
 
         audit_rule_always(c, p->up == n->peers[id.v].up, "a member is wrong about a link");
-        audit_rule_always(c, m->confirm_busy || p->read_seq + n->peers[id.v].read_seq == 0,
-                          "a read is neither answered nor being confirmed");
+        audit_rule_always(
+            c, m->confirm_busy || m->rounds.n > 0 || p->read_seq + n->peers[id.v].read_seq == 0,
+            "a read is neither answered nor being confirmed");
         audit_rule_always(c, p->queued_seq == 0 || r->entry_busy || r->next_len > 0,
                           "a batch counts as being in flight, and is not");
         if (m->serving && !proc_id_eq(id, n->c.proc)) {

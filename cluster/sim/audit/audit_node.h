@@ -28,7 +28,11 @@ struct audit_peer {
     /* On LINK_MEMBER. */
     bool up;
     struct instant heard, dismissed;
-    uint64_t read_seq, read_after; /* its open read, and the end of the log when that came */
+    uint64_t read_seq, read_after;    /* its open read, and the end of the log when that came */
+    uint64_t read_commit, read_round; /* the commit index and our last round then */
+    bool read_by_round;
+    bool read_in_own_term; /* an entry of this node's term was committed then */
+    uint64_t round;        /* the last of ours that it has answered */
 
     /* Its last batch that this node has applied. */
     struct incarnation batch_incarnation;
@@ -60,6 +64,7 @@ struct audit_member {
     struct instant oldest_read;    /* at the last turn */
     uint32_t pending_reads, reads; /* likewise; that have ended since */
     bool reading;                  /* a READ_INDEX has no answer yet */
+    uint64_t round;                /* of the last READ_ROUND */
 
     uint64_t applied, hash_due; /* indexes */
     uint64_t answered;          /* the index in the last PROPOSED */

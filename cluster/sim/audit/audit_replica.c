@@ -4,6 +4,7 @@
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
 #include "node/registry/registry_row.h"
+#include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 
@@ -127,7 +128,7 @@ static void look_at_member(struct audit *a, const struct node *n)
     audit_rule_when(c, AUDIT_HEALED,
                     m->head == m->tail || m->queue[m->head % MEMBER_QUEUE_MAX].since.us > since_us,
                     "a command waits although all is well");
-    audit_rule_when(c, AUDIT_HEALED, m->reads_n == 0 || m->reads[0].since.us > since_us,
+    audit_rule_when(c, AUDIT_HEALED, m->reads_n == 0 || member_read_at(m, 0)->since.us > since_us,
                     "a read waits although all is well");
 
     c.subject = replica_snapshot(&m->replica);
