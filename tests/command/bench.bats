@@ -21,9 +21,26 @@ teardown() { [ -z "$(ls "$REHOME_HOME/clusters" 2>/dev/null)" ]; }
     "$REHOME" bench restart --phones 50 --count 200 --json | jq_true '.registrations == 200 and .serving_ms > 0'
 }
 
+@test "bench reads counts reads of each kind, and --nodes sets the size of the cluster" {
+    local way
+    for way in '--read local' '--reads entry' '--reads index --node follower'; do
+        # shellcheck disable=SC2086 # options
+        "$REHOME" bench reads $way --clients 1000 --count 3000 --duration 60s --json |
+            jq_true '.bench == "reads" and .nodes == 3 and .reads == 3000 and .reads_per_s > 0 and .latency_us.p50 <= .latency_us.p99'
+    done
+    "$REHOME" bench reads --reads index --nodes 1 --count 10 --json | jq_true '.nodes == 1 and .reads == 10'
+    "$REHOME" bench registrations --nodes 7 --clients 5 --count 50 --duration 60s --json | jq_true '.nodes == 7 and .registrations == 50 and .refused == 0'
+    "$REHOME" bench failover --nodes 5 --rounds 2 --json | jq_true '.nodes == 5 and .rounds == 2'
+}
+
 @test "bench refuses invalid arguments, and an interrupted measurement leaves no cluster" {
     run -64 "$REHOME" bench failover --phones 5
     run -64 "$REHOME" bench rehome --phones 50001
+    run -64 "$REHOME" bench failover --node follower
+    run -64 "$REHOME" bench failover --nodes 2
+    run -64 "$REHOME" bench reads --nodes 1 --node follower
+    run -64 "$REHOME" bench reads --clients 2049
+    run -64 "$REHOME" bench registrations --nodes 8
     run -64 "$REHOME" bench registrations --duration 2m
     run -130 timeout --preserve-status -s INT 2 "$REHOME" bench registrations --rate 10 --duration 60s
 }

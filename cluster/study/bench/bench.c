@@ -11,8 +11,8 @@
 
 #include <signal.h>
 
-#define NODES   3
-#define WARM_UP 20 /* registrations before the measurement starts */
+#define NODES   BENCH_SITE_NODES
+#define WARM_UP 20 /* requests before the measurement starts */
 /* Events per registration: owner_changed on each node, and register_acked. */
 #define EVENTS_EACH (NODES + 1)
 #define SUB1        ((struct proc_id){2})
@@ -28,12 +28,6 @@ static json_int_t ms_of(int64_t us)
     return (us + 500) / 1000;
 }
 
-static struct proc_id follower(const struct bench_site *site, uint32_t nth)
-{
-    return (struct proc_id){
-        (uint16_t)((site->cluster_status.leader.v + nth % (NODES - 1)) % NODES + 1)};
-}
-
 /* Make `count` registrations; returns the time of the last acknowledgement. */
 static int64_t register_some(struct bench_load *load, struct proc_id node, uint32_t clients,
                              uint32_t count)
@@ -43,32 +37,66 @@ static int64_t register_some(struct bench_load *load, struct proc_id node, uint3
         .ended_us;
 }
 
-json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
-{
-    const struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = o->clients});
-    const struct proc_id node = o->at_follower ? follower(site, 0) : site->cluster_status.leader;
-    const struct bench_load_plan plan = {.node = node,
-                                         .clients = o->clients,
-                                         .per_s = o->per_s,
-                                         .count = o->count,
-                                         .for_us = (int64_t)o->duration_ms * 1000};
+/* -- As many requests as are answered. -- */
 
-    struct bench_load *load = bench_load_new(site);
-    (void)register_some(load, plan.node, 1, WARM_UP);
+/* `what` names the requests, in the sentence and in the keys. */
+static json_t *measure_rate(struct bench_site *site, const struct bench_options *o,
+                            enum bench_request request, const char *what,
+                            char ret_words[BENCH_WORDS_LEN])
+{
+    const struct proc_id node =
+        o->at_follower ? bench_site_follower(site, 0) : bench_site_leader(site);
+    const bool reads = request != BENCH_REGISTER;
+    struct bench_load *load = reads ? bench_load_new_readers(site) : bench_load_new(site);
+
+    struct bench_load_plan plan = {.node = node, .clients = 1, .count = WARM_UP};
+    if (reads) {
+        plan.request = BENCH_WRITE;
+        (void)bench_load_run(load, &plan);
+    }
+    plan.request = request;
+    (void)bench_load_run(load, &plan);
+
+    plan.clients = o->clients;
+    plan.per_s = o->per_s;
+    plan.count = o->count;
+    plan.for_us = (int64_t)o->duration_ms * 1000;
     const struct bench_load_result r = bench_load_run(load, &plan);
     const json_int_t rate = per_s(r.done, r.ended_us - r.began_us);
     bench_load_free(&load);
 
     snprintf(ret_words, BENCH_WORDS_LEN,
-             "%lld registrations a second, %u at a time, at %s; latency p50 %.2f ms, p99 %.2f ms",
-             rate, o->clients, o->at_follower ? "a follower" : "the leader",
-             (double)r.p50_us / 1000, (double)r.p99_us / 1000);
-    return json_pack("{s:i, s:s, s:i, s:i, s:I, s:I, s:{s:I, s:I, s:I}}", "clients",
-                     (int)o->clients, "at", o->at_follower ? "follower" : "leader", "registrations",
-                     (int)r.done, "refused", (int)r.refused, "duration_ms",
-                     ms_of(r.ended_us - r.began_us), "registrations_per_s", rate, "latency_us",
-                     "p50", (json_int_t)r.p50_us, "p99", (json_int_t)r.p99_us, "max",
-                     (json_int_t)r.max_us);
+             "%lld %s a second, %u at a time, at %s; latency p50 %.2f ms, p99 %.2f ms", rate, what,
+             o->clients, o->at_follower ? "a follower" : "the leader", (double)r.p50_us / 1000,
+             (double)r.p99_us / 1000);
+    return json_pack(
+        "{s:i, s:s, s:i, s:i, s:I, s+:I, s:{s:I, s:I, s:I}}", "clients", (int)o->clients, "at",
+        o->at_follower ? "follower" : "leader", what, (int)r.done, "refused", (int)r.refused,
+        "duration_ms", ms_of(r.ended_us - r.began_us), what, "_per_s", rate, "latency_us", "p50",
+        (json_int_t)r.p50_us, "p99", (json_int_t)r.p99_us, "max", (json_int_t)r.max_us);
+}
+
+json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
+{
+    struct bench_site *site =
+        bench_site_up(&(struct bench_site_size){.nodes = o->nodes, .phones = o->clients});
+    return measure_rate(site, o, BENCH_REGISTER, "registrations", ret_words);
+}
+
+json_t *bench_reads(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
+{
+    struct bench_site *site = bench_site_up(&(struct bench_site_size){
+        .nodes = o->nodes, .phones = 1, .recorder = true, .reads_by_index = o->by_index});
+    json_t *figures =
+        measure_rate(site, o, o->local ? BENCH_READ_LOCAL : BENCH_READ, "reads", ret_words);
+
+    if (o->local) {
+        text_add(ret_words, BENCH_WORDS_LEN, "; they are local, and can be stale");
+    } else {
+        text_add(ret_words, BENCH_WORDS_LEN, "; they are linearizable, by %s",
+                 o->by_index ? "ReadIndex" : "an entry");
+    }
+    return figures;
 }
 
 /* -- The leader fails. -- */
@@ -79,7 +107,7 @@ static int64_t fail_over(struct bench_site *site, struct bench_load *load, uint3
                          bool hang)
 {
     const struct proc_id leader = site->cluster_status.leader;
-    const struct proc_id node = follower(site, round);
+    const struct proc_id node = bench_site_follower(site, round);
     (void)register_some(load, node, 1, WARM_UP);
 
     const int64_t failed_us = bench_site_signal(site, leader, hang ? SIGSTOP : SIGKILL);
@@ -97,7 +125,8 @@ static int64_t fail_over(struct bench_site *site, struct bench_load *load, uint3
 
 json_t *bench_failover(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
 {
-    struct bench_site *site = bench_site_up(&(struct bench_site_size){.phones = 1});
+    struct bench_site *site =
+        bench_site_up(&(struct bench_site_size){.nodes = o->nodes, .phones = 1});
     struct bench_load *load = bench_load_new(site);
     int64_t gaps_us[BENCH_ROUNDS_MAX] = {0};
     for (uint32_t i = 0; i < o->rounds; i++) {
@@ -267,7 +296,8 @@ json_t *bench_restart(const struct bench_options *o, char ret_words[BENCH_WORDS_
     for (struct proc_id id = {1}; id.v <= NODES; id.v++) {
         outcome_need(proc_start(&site->cluster, id));
     }
-    const json_int_t took = ms_of(register_some(load, follower(site, 0), 1, 1) - began_us);
+    const json_int_t took =
+        ms_of(register_some(load, bench_site_follower(site, 0), 1, 1) - began_us);
     bench_load_free(&load);
 
     snprintf(ret_words, BENCH_WORDS_LEN,

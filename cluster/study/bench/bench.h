@@ -13,14 +13,15 @@
 struct bench_options {
     uint32_t clients, per_s, duration_ms, count;
     uint32_t rounds;
-    uint32_t phones, agents;
+    uint32_t nodes, phones, agents;
     bool at_follower, hang;
+    bool local, by_index; /* how it reads */
 };
 
 /* Start a cluster and measure. Returns the figures as JSON, and a sentence with them in
  * ret_words. */
 typedef json_t *bench_run(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN]);
-bench_run bench_registrations, bench_failover, bench_rehome, bench_events, bench_restart,
-    bench_clients;
+bench_run bench_registrations, bench_reads, bench_failover, bench_rehome, bench_events,
+    bench_restart, bench_clients;
 
 #endif

@@ -5,30 +5,62 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/runtime/os/cleanup.h"
 
 #include <errno.h>
 #include <unistd.h>
 
-#define WAIT_MS   60000
-#define SURVEY_MS 1000
-#define POLL_MS   25
-#define TEXT_LEN  2048
+#define WAIT_MS        60000
+#define SURVEY_MS      1000
+#define POLL_MS        25
+#define HAND_OVERS_MAX 5
+#define TEXT_LEN       2048
 
 static struct bench_site *current;
+
+static void write_nodes(uint32_t nodes, char text[TEXT_LEN])
+{
+    static const char *const groups[BENCH_SITE_NODES] = {"pub", "sub1, pub", "sub1, sub2, pub"};
+
+    text_add(text, TEXT_LEN,
+             "nodes:\n"
+             "- {name: pub, role: publisher, host: 1, services: [callmanager, ctimanager]}\n");
+    for (uint32_t i = 1; i < nodes; i++) {
+        text_add(
+            text, TEXT_LEN,
+            "- {name: sub%u, role: subscriber, host: %u, services: [callmanager, ctimanager]}\n", i,
+            i + 1);
+    }
+    text_add(text, TEXT_LEN, "groups: [{name: home, members: [%s]}]\n",
+             groups[min(nodes, (uint32_t)BENCH_SITE_NODES) - 1]);
+}
+
+/* Only what differs from the defaults, so that nodes of an earlier release can be measured. */
+static void write_raft(const struct bench_site_size *size, char text[TEXT_LEN])
+{
+    const bool many = size->nodes > MEMBERS_VOTERS_DEFAULT;
+    if (many || size->reads_by_index) {
+        text_add(text, TEXT_LEN, "raft:\n");
+    }
+    if (many) {
+        text_add(text, TEXT_LEN, "  voters: %u\n", size->nodes);
+    }
+    if (size->reads_by_index) {
+        text_add(text, TEXT_LEN, "  reads: index\n");
+    }
+}
 
 static void write_topology(const struct bench_site_size *size, char text[TEXT_LEN])
 {
     snprintf(text, TEXT_LEN,
              "name: bench\n"
-             "nodes:\n"
-             "- {name: pub, role: publisher, host: 1, services: [callmanager, ctimanager]}\n"
-             "- {name: sub1, role: subscriber, host: 2, services: [callmanager, ctimanager]}\n"
-             "- {name: sub2, role: subscriber, host: 3, services: [callmanager, ctimanager]}\n"
              "fleets: [{name: fleet, host: 41}]\n"
-             "groups: [{name: home, members: [sub1, sub2, pub]}]\n"
              "phones: [{first: 1001, count: %u, group: home, fleet: fleet}]\n",
              size->phones);
+    write_nodes(size->nodes != 0 ? size->nodes : BENCH_SITE_NODES, text);
+    write_raft(size, text);
 
     if (size->recorder) {
         text_add(text, TEXT_LEN, "recorders: [{name: recorder, host: 51}]\n");
@@ -137,6 +169,28 @@ bool bench_site_steady(const struct bench_site *site)
         }
     }
     return true;
+}
+
+struct proc_id bench_site_leader(struct bench_site *site)
+{
+    const struct msg hand_over = {.kind = MSG_OP_TRANSFER, .op_transfer = {.to = {1}}};
+    for (int i = 0; site->cluster_status.leader.v > BENCH_SITE_NODES; i++) {
+        if (i == HAND_OVERS_MAX) {
+            exit(outcome_error(OUTCOME_TIMEOUT, "try again on an idle machine",
+                               "the leader has no phones, and did not hand over"));
+        }
+
+        (void)operator_ask_one(site->client, site->cluster_status.leader, &hand_over, SURVEY_MS);
+        bench_site_await(site, bench_site_steady, "the nodes agree");
+    }
+    return site->cluster_status.leader;
+}
+
+struct proc_id bench_site_follower(const struct bench_site *site, uint32_t nth)
+{
+    const uint32_t n = min((uint32_t)site->cluster_status.nodes, (uint32_t)BENCH_SITE_NODES);
+    ASSERT(n > 1);
+    return (struct proc_id){(uint16_t)((site->cluster_status.leader.v + nth % (n - 1)) % n + 1)};
 }
 
 int64_t bench_site_signal(const struct bench_site *site, struct proc_id id, int signal)
