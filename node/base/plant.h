@@ -52,7 +52,7 @@
     X(SERVE_EARLY, "serve-early", "RAFT-3", "a leader serves before it has applied everything")    \
     X(INDEX_EARLY, "index-early", "STATE-SIM",                                                     \
       "a new leader gives a read index before its barrier")                                        \
-    X(INDEX_OLD_ROUND, "index-old-round", "REG-3", "a round from before a read confirms it")       \
+    X(INDEX_OLD_ROUND, "index-old-round", "STATE-SIM", "a round from before a read confirms it")   \
     X(INDEX_ABSTAINER, "index-abstainer", "STATE-SIM",                                             \
       "a node that lost its disk confirms a round")                                                \
     X(TWO_OWNERS, "two-owners", "ISL-1", "a node keeps a phone that has moved to its neighbour")   \

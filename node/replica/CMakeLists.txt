@@ -25,6 +25,7 @@ rehome_library(replica PURE
 # These run a real cluster in one loop.
 rehome_test(replica USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(member USES runtime_raft runtime raft_cluster TIMEOUT 60)
+rehome_test(member_confirm USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(replica_log USES runtime_raft runtime raft_cluster TIMEOUT 60)
 
 # These run a cluster in virtual time.

@@ -171,6 +171,34 @@ END
     [[ "$(unfolded)" == *"<h2>Phones"*"<h2>Writes and reads"* ]]
 }
 
+# waits FIGURE SETTING...: that figure of quiet.yaml in ms, for reads at the leader and at a follower.
+waits() {
+    local setting settings=()
+    for setting in "${@:2}"; do settings+=(--vary "$setting"); done
+    "$REHOME" sweep ./quiet.yaml --vary read_at=leader,follower "${settings[@]}" --seeds 1 --figures "$1" --quiet --report sweep >/dev/null
+    awk -F, -v figure="$1" 'NR == 1 { for (i = 1; i <= NF; i++) column[$i] = i; next } { printf "%d ", $column[figure] }' sweep/trials.csv
+    rm -r sweep
+}
+
+quiet_site() {
+    printf '%s\n' 'name: quiet' 'title: Only reads' 'topology: lesson-three' 'exact: true' 'lookups: 0' 'link_latency: 10ms' "$@" >quiet.yaml
+}
+
+@test "client: a read by index takes two delays at the leader and four at a follower, however slow the disks are" {
+    quiet_site 'reads: 50' 'faults: [{at: 0s, for: 5s, fault: disk_slow, target: "all:nodes", latency: 50ms}]'
+    [ "$(waits read_p50_ms raft.reads=index)" = "20 40 " ]
+}
+
+@test "client: no read waits for a heartbeat" {
+    quiet_site 'reads: 3' 'faults: [{at: 0s, for: 10s, fault: slow, target: "all:nodes", latency: 1ms}]'
+    local way at_leader at_follower
+    for way in entry index; do
+        read -r at_leader at_follower < <(waits read_max_ms raft.reads=$way raft.heartbeat=200ms raft.election_timeout=1s && echo)
+        echo "$way: $at_leader $at_follower"
+        ((at_leader >= 20 && at_leader < 30 && at_follower >= 40 && at_follower < 55))
+    done
+}
+
 @test "client: the history of forwards has a return for every call, and marks an unknown outcome" {
     scenario 'fault: unplug, target: leader' 1s
     "$REHOME" scenario run ./mine.yaml --backend sim --report run --quiet

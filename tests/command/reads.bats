@@ -81,6 +81,23 @@ answers() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
     [[ "$stderr" == *"1 of the "*" operations are local reads"* ]]
 }
 
+@test "reads by index add nothing to the log, and a node that the others do not answer refuses them" {
+    { cat "$BATS_TEST_DIRNAME/../../deploy/topologies/lesson-three.yaml" && echo 'raft: {reads: index}'; } >index.yaml
+    "$REHOME" up --topology index.yaml --quiet
+    "$REHOME" forward 1001 77 --quiet
+
+    local node
+    for node in S1 S2 S3 S1 S2 S3; do
+        answers '.forwards == {"1001": "77"}' forward 1001 --node "$node" --read linearizable
+    done
+
+    # Each leader commits up to two barriers when it is elected.
+    answers '[.entries[] | select(.kind == "barrier") | .term] | group_by(.) | map(length) | max <= 2' raft log
+
+    "$REHOME" kill S2 S3 --how hang --quiet
+    run -69 "$REHOME" forward 1001 --node S1 --read linearizable
+}
+
 @test "a forward from before a run is exported as a write of unknown time" {
     "$REHOME" up --topology lesson-one --quiet
     "$REHOME" forward 1001 77 --quiet

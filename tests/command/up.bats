@@ -268,6 +268,20 @@ LIKE_NFS(open64)'
     [ ! -e "$REHOME_HOME" ]
 }
 
+@test "up refuses ReadIndex with a node of an earlier release, and says why" {
+    local bin=$BATS_TEST_TMPDIR/bin site=$BATS_TEST_TMPDIR/index.yaml
+    mkdir "$bin"
+    ln -s "$PWD"/build/release/node/main/rehome-* "$bin"
+    rm "$bin/rehome-node"
+    printf '%s\n' '#!/bin/sh' "echo \"topology.yaml:113:3: unknown field 'reads'; known here: election_timeout\" >&2" 'exit 78' >"$bin/rehome-node"
+    chmod +x "$bin/rehome-node"
+    { cat deploy/topologies/small.yaml && echo 'raft: {reads: index}'; } >"$site"
+
+    REHOME_BIN=$bin run -78 "$REHOME" up --topology "$site"
+    [[ "$output" == *" is of an earlier release, which does not know the field 'reads'"*"upgrade all hosts"* ]]
+    run -69 "$REHOME" status
+}
+
 @test "up exits 73 if REHOME_HOME is not writable" {
     as_nobody_or_skip
     mkdir -m 755 "$REHOME_HOME"

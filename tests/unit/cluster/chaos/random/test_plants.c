@@ -1,6 +1,7 @@
 /* Each check must fail when its bug is planted, and not fail without the bug. A change to the
  * generator changes what every seed draws, so each test searches for a failing seed from 1 on. */
 #include "cluster/chaos/random/chaos_draw.h"
+#include "cluster/chaos/random/chaos_hard.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
@@ -388,18 +389,10 @@ TEST(test_plants__the_events_alone_show_bugs_of_replication)
     scenario_file_free(&s);
 }
 
-/* -- Published bugs. tests/system/chaos/plants has those that only real processes can have. -- */
-
-static void expect_broken_rule(enum plant plant, const char *scenario, enum audit_scope audit,
-                               const char *rule)
+/* The audit must fail a seed by this rule, and pass it without the bug. Frees the scenario. */
+static void expect_broken_rule_in(struct scenario *s, enum plant plant, enum audit_scope audit,
+                                  const char *rule)
 {
-    char path[SCENARIO_PATH_LEN];
-    struct scenario *s = NULL;
-    snprintf(path, sizeof path, "tests/system/chaos/published/%s.yaml", scenario);
-    assert_int_equal(scenario_file_load(path, stderr, &s), ERR_OK);
-    snprintf(path, sizeof path, "deploy/topologies/%.20s.yaml", s->topology);
-    memcpy(s->topology, path, sizeof path);
-
     const char *judge = plant_judge(plant);
     bool caught = false;
     for (uint64_t seed = 1; seed <= DIRECTED_SEEDS_MAX && !caught; seed++) {
@@ -412,6 +405,60 @@ static void expect_broken_rule(enum plant plant, const char *scenario, enum audi
 
     scenario_file_free(&s);
     assert_true(caught);
+}
+
+/* -- ReadIndex. -- */
+
+static void expect_caught_in_rounds(enum plant plant, const char *rule)
+{
+    struct scenario *s = NULL;
+    assert_int_equal(
+        scenario_file_load("tests/unit/cluster/chaos/random/index_faults.yaml", stderr, &s),
+        ERR_OK);
+    expect_broken_rule_in(s, plant, AUDIT_SAFETY, rule);
+}
+
+TEST(test_plants__seeds_of_every_pattern_read_in_both_ways)
+{
+    uint32_t by_index[CHAOS_HARD_SEED_EVERY] = {0};
+    for (uint64_t seed = 0; seed < UINT64_C(40) * CHAOS_HARD_SEED_EVERY; seed++) {
+        struct scenario *s = chaos_draw_with_site(seed, "lab", 0);
+        by_index[seed % CHAOS_HARD_SEED_EVERY] += s->site.reads == TOPOLOGY_READS_INDEX;
+        scenario_file_free(&s);
+    }
+
+    for (size_t i = 0; i < CHAOS_HARD_SEED_EVERY; i++) {
+        assert_in_range(by_index[i], 10, 30);
+    }
+}
+
+TEST(test_plants__the_audit_catches_index_early)
+{
+    expect_caught_in_rounds(PLANT_INDEX_EARLY, "before it has committed an entry of its term");
+}
+
+TEST(test_plants__the_audit_catches_index_old_round)
+{
+    expect_caught_in_rounds(PLANT_INDEX_OLD_ROUND, "without a majority for a later round");
+}
+
+TEST(test_plants__the_audit_catches_index_abstainer)
+{
+    expect_caught_in_rounds(PLANT_INDEX_ABSTAINER, "a node that abstains confirms a round");
+}
+
+/* -- Published bugs. tests/system/chaos/plants has those that only real processes can have. -- */
+
+static void expect_broken_rule(enum plant plant, const char *scenario, enum audit_scope audit,
+                               const char *rule)
+{
+    char path[SCENARIO_PATH_LEN];
+    struct scenario *s = NULL;
+    snprintf(path, sizeof path, "tests/system/chaos/published/%s.yaml", scenario);
+    assert_int_equal(scenario_file_load(path, stderr, &s), ERR_OK);
+    snprintf(path, sizeof path, "deploy/topologies/%.20s.yaml", s->topology);
+    memcpy(s->topology, path, sizeof path);
+    expect_broken_rule_in(s, plant, audit, rule);
 }
 
 TEST(test_plants__the_audit_catches_early_read)
