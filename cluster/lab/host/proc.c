@@ -19,11 +19,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define LOG_END_MAX  2000
-#define BY_SIGNAL    128
-#define THREADS_NTH  18 /* num_threads in /proc/PID/stat, counted from the field after the name */
-#define STARTED_NTH  20 /* starttime, counted likewise */
-#define WAIT_STEP_MS 5
+#define LOG_UNKNOWN_FIELD ": unknown field '" /* as every release prints it */
+#define LOG_END_MAX       2000
+#define BY_SIGNAL         128
+#define THREADS_NTH       18 /* num_threads in /proc/PID/stat, counted from the field after the name */
+#define STARTED_NTH       20 /* starttime, counted likewise */
+#define WAIT_STEP_MS      5
 
 /* The fields after the name: state, …, number of threads, …, start time. */
 bool proc_stat_parse(const char *text, struct proc_stat *ret)
@@ -155,10 +156,15 @@ long proc_log_size(const char *path)
     return stat(path, &st) == 0 ? (long)st.st_size : 0;
 }
 
+/* What the end of a log tells the user to do. */
+struct log_advice {
+    char next[LOG_END_MAX];
+    char unknown_field[NAME_LEN]; /* of the topology */
+};
+
 /* Print the end of a process's log, from offset `from` at the earliest. Its line of advice, if any,
- * goes to `ret_next` instead. */
-static void show_log(const struct cluster *c, const char *name, long from, char *ret_next,
-                     size_t next_size)
+ * goes to `ret` instead. */
+static void show_log(const struct cluster *c, const char *name, long from, struct log_advice *ret)
 {
     char path[WORKDIR_PATH_MAX];
     char text[LOG_END_MAX + 1];
@@ -180,9 +186,16 @@ static void show_log(const struct cluster *c, const char *name, long from, char 
     char *next = strstr(text, "\n" LOG_NEXT);
     if (next != NULL) {
         const char *words = next + strlen("\n" LOG_NEXT);
-        snprintf(ret_next, next_size, "%.*s", (int)strcspn(words, "\n"), words);
+        snprintf(ret->next, sizeof ret->next, "%.*s", (int)strcspn(words, "\n"), words);
         next[1] = '\0';
         n = strlen(text);
+    }
+
+    const char *unknown = strstr(text, LOG_UNKNOWN_FIELD);
+    if (unknown != NULL) {
+        const char *field = unknown + strlen(LOG_UNKNOWN_FIELD);
+        snprintf(ret->unknown_field, sizeof ret->unknown_field, "%.*s", (int)strcspn(field, "'"),
+                 field);
     }
 
     fprintf(stderr, "%s:\n%s%s", path, text, n > 0 && text[n - 1] != '\n' ? "\n" : "");
@@ -209,7 +222,7 @@ static int outcome_of_exit(int code)
 
 int proc_report_exit(const struct cluster *c, const char *name, const char *then)
 {
-    char next[LOG_END_MAX] = "";
+    struct log_advice log = {0};
     char advice[LOG_END_MAX + WORKDIR_PATH_MAX];
     struct proc_pid pid;
     long log_from = 0;
@@ -218,12 +231,23 @@ int proc_report_exit(const struct cluster *c, const char *name, const char *then
     err_ignore(backend_fetch(c, true) == OUTCOME_DONE ? ERR_OK : ERR_IO, "the error was printed");
     (void)proc_read(c, name, &pid);
     (void)proc_local_ended(&pid, &log_from, &code);
-    show_log(c, name, log_from, next, sizeof next);
+    show_log(c, name, log_from, &log);
 
     int outcome = outcome_of_exit(code);
-    snprintf(advice, sizeof advice, "%s; %s", next, then);
-    return outcome_error((enum outcome)outcome, next[0] != '\0' ? advice : "look at its log above",
-                         "%s ended: %s", name,
+
+    /* This command has read the same topology without a complaint. */
+    if (outcome == OUTCOME_CONFIG && log.unknown_field[0] != '\0') {
+        return outcome_error(
+            OUTCOME_CONFIG,
+            "upgrade all hosts to the release of this command, or leave that field out",
+            "%s is of an earlier release, which does not know the field '%s' of the topology", name,
+            log.unknown_field);
+    }
+
+    snprintf(advice, sizeof advice, "%s; %s", log.next, then);
+    return outcome_error((enum outcome)outcome,
+                         log.next[0] != '\0' ? advice : "look at its log above", "%s ended: %s",
+                         name,
                          outcome == OUTCOME_UNREACHABLE ? "it cannot be reached any more"
                                                         : outcome_meaning(outcome));
 }
