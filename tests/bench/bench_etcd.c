@@ -2,6 +2,7 @@
  * sends all requests over one connection: gRPC, without encryption.
  *
  *   bench_etcd ADDRESS puts CLIENTS MS   each client puts its own key in a loop
+ *   bench_etcd ADDRESS gets CLIENTS MS   each client reads one key in a loop, linearizably
  *   bench_etcd ADDRESS gap PID SIGNAL    the time from the signal until a later put succeeds
  *
  * etcd loses what a follower forwards to a dead leader, so `gap` sends another put every 2 ms. */
@@ -26,6 +27,7 @@
 #define AGAIN_US    2000
 #define SILENCE_MS  10000
 #define BODY_LEN    32
+#define GET_LEN     22 /* a get has only the key of a put */
 
 struct put {
     int64_t sent_us;
@@ -37,6 +39,7 @@ static int64_t took_us[PUTS_MAX], until_us;
 static size_t done, waiting;
 static nghttp2_session *session;
 static int fd;
+static bool reading; /* requests are gets of the key of the first client */
 
 static void need(bool good, const char *what)
 {
@@ -57,14 +60,15 @@ static int64_t now_us(void)
 static ssize_t on_body(nghttp2_session *s, int32_t stream, uint8_t *buf, size_t room,
                        uint32_t *flags, nghttp2_data_source *source, void *context)
 {
-    char body[2 * BODY_LEN] = {[4] = BODY_LEN - 5};
+    const size_t len = reading ? GET_LEN : BODY_LEN;
+    char body[2 * BODY_LEN] = {[4] = (char)(len - 5)};
     (void)s, (void)stream, (void)context;
     need(room >= BODY_LEN, "the window of the connection is full");
     snprintf(body + 5, sizeof body - 5, "\n\017SEP%012d\022\010%08zu",
-             (int)((struct put *)source->ptr - clients), done);
-    memcpy(buf, body, BODY_LEN);
+             reading ? 0 : (int)((struct put *)source->ptr - clients), done);
+    memcpy(buf, body, len);
     *flags |= NGHTTP2_DATA_FLAG_EOF;
-    return BODY_LEN;
+    return (ssize_t)len;
 }
 
 static void put(struct put *p)
@@ -75,6 +79,10 @@ static void put(struct put *p)
                                     {":path", "/etcdserverpb.KV/Put"},
                                     {"content-type", "application/grpc"},
                                     {"te", "trailers"}};
+    if (reading) {
+        snprintf(headers[3][1], sizeof headers[3][1], "/etcdserverpb.KV/Range");
+    }
+
     nghttp2_nv head[sizeof headers / sizeof headers[0]];
     for (size_t i = 0; i < sizeof head / sizeof head[0]; i++) {
         head[i] = (nghttp2_nv){(uint8_t *)headers[i][0], (uint8_t *)headers[i][1],
@@ -181,8 +189,8 @@ static void measure_puts(long n, long ms)
 
     const long long per_s = (long long)done * 1000000 / (now_us() - began_us);
     percentile_sort(took_us, done);
-    printf("{\"registrations_per_s\": %lld, \"latency_us\": {\"p50\": %lld}}\n", per_s,
-           (long long)percentile_of(took_us, done, 50));
+    printf("{\"%s_per_s\": %lld, \"latency_us\": {\"p50\": %lld}}\n",
+           reading ? "reads" : "registrations", per_s, (long long)percentile_of(took_us, done, 50));
 }
 
 static void measure_gap(long pid, long signal)
@@ -200,12 +208,13 @@ static void measure_gap(long pid, long signal)
 
 int main(int argc, char **argv)
 {
-    need(argc == 5, "usage: bench_etcd ADDRESS puts CLIENTS MS | ADDRESS gap PID SIGNAL");
+    need(argc == 5, "usage: bench_etcd ADDRESS puts|gets CLIENTS MS | ADDRESS gap PID SIGNAL");
     dial(argv[1]);
 
     const long first = strtol(argv[3], NULL, 10);
     const long second = strtol(argv[4], NULL, 10);
-    if (strcmp(argv[2], "puts") == 0) {
+    reading = strcmp(argv[2], "gets") == 0;
+    if (reading || strcmp(argv[2], "puts") == 0) {
         measure_puts(first, second);
     } else {
         measure_gap(first, second);

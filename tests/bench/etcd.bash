@@ -2,6 +2,7 @@
 #
 #   etcd_fetch                                        unpack the etcd of Debian 13 into $work, on any Debian
 #   etcd_measure puts CLIENTS | gap SIGNAL ROUNDS     on a new cluster; prints JSON with the keys of `rehome bench`
+#   etcd_measure gets CLIENTS | gets-at-follower CLIENTS
 #
 # shellcheck disable=SC2154 # the caller sets work and client
 
@@ -62,7 +63,10 @@ etcd_measure() {
     local i pid
     for i in 1 2 3; do etcd_start $i; done
     etcd_await
-    [ "$1" != puts ] || "$client" "$etcd_block.$etcd_leader" puts "$2" 2000
+    case $1 in
+        puts | gets) "$client" "$etcd_block.$etcd_leader" "$1" "$2" 2000 ;;
+        gets-at-follower) "$client" "$etcd_block.$((etcd_leader % 3 + 1))" gets "$2" 2000 ;;
+    esac
     for ((i = 0; i < ${3:-0}; i++)); do
         etcd_await
         pid=${etcd_pids[etcd_leader]}
