@@ -1,6 +1,9 @@
 #!/usr/bin/env bats
-# The interfaces and stored files of each release still work. tests/compat has a folder for each release, which
-# tests/compat/record generated from a build of that release.
+# The interfaces and stored files of each release still work. tests/compat/record took them from a build of that release:
+# the lists in tests/compat have the names of all releases, and a folder there has the files of each.
+#
+# ./check tests all names, and the files of the last release. The files of the earlier ones are left to --full.
+# bats file_tags=main
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -9,8 +12,8 @@ setup() {
     rehome_find
     rehome_daemons
     source tests/compat/face.bash
-    RELEASES=$(cd tests/compat && printf '%s\n' */ | tr -d /)
-    [ "$RELEASES" != "*" ]
+    LAST=$(<tests/compat/last.txt)
+    EARLIER=$(cd tests/compat && dirname -- */files.tar.xz | grep -vx "$LAST")
 }
 
 teardown() {
@@ -30,11 +33,11 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 
 @test "every command, option and keyword of each release still exists" {
     face_options >"$BATS_TEST_TMPDIR/options"
-    for release in $RELEASES; do
-        run lacks "tests/compat/$release/options.txt" "$BATS_TEST_TMPDIR/options"
-        echo "$output"
-        [ -z "$output" ]
-    done
+    grep -qx 'kill --how' tests/compat/options.txt
+
+    run lacks tests/compat/options.txt "$BATS_TEST_TMPDIR/options"
+    echo "$output"
+    [ -z "$output" ]
 }
 
 # Sample the cluster's output again; succeed once all released fields were seen. Some appear only by chance, such as
@@ -45,8 +48,8 @@ says_all() {
     # A frame has only the newest entries, so the forward is set again too.
     "$REHOME" forward 1005 1006 --quiet
     face_json >>"$BATS_TEST_TMPDIR/face"
-    cat tests/compat/*/http.txt | grep -E '^(GET|POST) ' | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
-    lacks <(cat tests/compat/*/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
+    grep -E '^(GET|POST) ' tests/compat/http.txt | cut -d ' ' -f 1,2 | sort -u | face_http >>"$BATS_TEST_TMPDIR/face"
+    lacks <(cat tests/compat/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
 @test "every JSON value, HTTP route and metric of each release still exists with the same type" {
@@ -64,7 +67,10 @@ says_all() {
     run -1 "$REHOME" chaos "${face_chaos[@]}" --seed 1 --faults service_crash --at-most steady_ms=1
     face_values check <<<"$("$REHOME" check latest --json)" >>"$BATS_TEST_TMPDIR/face"
 
-    "$REHOME" up --topology small --phones 60 --quiet
+    # Some values are only in the record of a consultation or of a wrap-up, so these must come soon.
+    sed -e 's/transfer_percent: .*/transfer_percent: 50/' -e 's/talk: .*/talk: 2s/' -e 's/wrapup: .*/wrapup: 1s/' \
+        deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/small.yaml"
+    "$REHOME" up --topology "$BATS_TEST_TMPDIR/small.yaml" --quiet
     face_values "raft log" <<<"$("$REHOME" raft log --tail 1000 --json)" >>"$BATS_TEST_TMPDIR/face"
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
@@ -77,17 +83,16 @@ says_all() {
 
 @test "every JUnit name of each release still exists" {
     face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
-    cat tests/compat/*/junit.txt >"$BATS_TEST_TMPDIR/released"
-    grep -q HOME-1 "$BATS_TEST_TMPDIR/released"
+    grep -q HOME-1 tests/compat/junit.txt
 
-    run lacks "$BATS_TEST_TMPDIR/released" "$BATS_TEST_TMPDIR/junit"
+    run lacks tests/compat/junit.txt "$BATS_TEST_TMPDIR/junit"
     echo "$output"
     [ -z "$output" ]
 }
 
 @test "every CSV file begins with the columns of each release since 1.3.0, in their order" {
     face_csv "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/today"
-    released=$(cat tests/compat/*/csv.txt)
+    released=$(<tests/compat/csv.txt)
 
     while read -r heading; do
         today=$(grep -F -- "${heading%%: *}: " "$BATS_TEST_TMPDIR/today")
@@ -96,12 +101,18 @@ says_all() {
     done <<<"$released"
 }
 
-@test "the quick commands in the manual of each release keep their exit codes and JSON keys" {
+@test "the quick commands in the manual of the last release keep their exit codes and JSON keys" {
+    python3 -B tests/compat/manual.py check "tests/compat/$LAST"
+}
+
+# bats test_tags=full
+@test "the quick commands in the manual of each earlier release keep their exit codes and JSON keys" {
     for manual in tests/compat/*/manual.jsonl; do
-        python3 -B tests/compat/manual.py check "${manual%/*}"
+        [ "$manual" = "tests/compat/$LAST/manual.jsonl" ] || python3 -B tests/compat/manual.py check "${manual%/*}"
     done
 }
 
+# bats test_tags=full
 @test "a command of a manual is reported if it changes its exit code or loses a key" {
     old=$BATS_TEST_TMPDIR/old
     mkdir -p "$old/docs"
@@ -116,85 +127,114 @@ says_all() {
     [[ "$output" == *"site.yaml --json: lacks gone"*"no_such_word: ends with 64, not 0"* ]]
 }
 
-@test "every topology, scenario and experiment of each release is still accepted" {
-    for release in $RELEASES; do
-        unpack "$release"
-        for file in "$files"/topologies/*.yaml; do
-            run -0 "$REHOME" topology check "$file"
-            [[ "$output" == *"$file is fine: "* ]]
-        done
-        # A user's copy of a scenario needs its own name and number.
-        for file in "$files"/scenarios/*.yaml; do
-            sed -E -e 's/^name: *(.*)/name: my-\1/' -e 's/^number: *(.*)/number: 10\1/' "$file" >"$BATS_TEST_TMPDIR/mine.yaml"
-            "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" --json | jq_true '.name | startswith("my-")'
-        done
-        "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --quiet --json | jq_true '.seeds == 1 and .failed == []'
+accepts_files() { # RELEASE
+    unpack "$1"
+    for file in "$files"/topologies/*.yaml; do
+        run -0 "$REHOME" topology check "$file"
+        [[ "$output" == *"$file is fine: "* ]]
+    done
+    # A user's copy of a scenario needs its own name and number.
+    for file in "$files"/scenarios/*.yaml; do
+        sed -E -e 's/^name: *(.*)/name: my-\1/' -e 's/^number: *(.*)/number: 10\1/' "$file" >"$BATS_TEST_TMPDIR/mine.yaml"
+        "$REHOME" scenario show "$BATS_TEST_TMPDIR/mine.yaml" --json | jq_true '.name | startswith("my-")'
+    done
+    "$REHOME" sim --scenario "$BATS_TEST_TMPDIR/mine.yaml" --seeds 1 --quiet --json | jq_true '.seeds == 1 and .failed == []'
 
-        [ -d "$files/experiments" ] || continue # they came with 1.2.0
-        for file in "$files"/experiments/*.yaml; do
-            "$REHOME" sweep "$file" --seeds 1 --quiet --json | jq_true '.rows | length > 1'
-        done
+    [ -d "$files/experiments" ] || return 0 # they came with 1.2.0
+    for file in "$files"/experiments/*.yaml; do
+        "$REHOME" sweep "$file" --seeds 1 --quiet --json | jq_true '.rows | length > 1'
     done
 }
 
-@test "a recorded run of each release keeps its verdict, and can be inspected and reported" {
-    for release in $RELEASES; do
-        unpack "$release"
-        verdicts='[.checks[] | {(.id): .verdict}] | add'
-        # A corrected result: these releases gave TCD-3 a verdict where there was no second logger to compare.
-        corrected='(.checks[] | select(.id == "TCD-3" and .observed == "there is one logger") | .verdict) = "does not apply"'
-        jq -S "$corrected | $verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
-        "$REHOME" check latest --json >"$BATS_TEST_TMPDIR/now.json"
-        jq -S --slurpfile old "$BATS_TEST_TMPDIR/then" "$verdicts | with_entries(select(.key | in(\$old[0])))" \
-            "$BATS_TEST_TMPDIR/now.json" >"$BATS_TEST_TMPDIR/now"
-        diff "$BATS_TEST_TMPDIR/then" "$BATS_TEST_TMPDIR/now"
-        run --separate-stderr "$REHOME" status --run latest --at fault+0.5s --json
-        [ "$(jq -r '.nodes[] | select(.name == "sub1").state' <<<"$output")" = down ]
-        [ "$("$REHOME" tcd --run latest --json | jq '.rows | length')" -gt 10 ]
-        "$REHOME" report latest -o "$BATS_TEST_TMPDIR/report.html"
-        grep -q HOME-1 "$BATS_TEST_TMPDIR/report.html"
-    done
+@test "every topology, scenario and experiment of the last release is still accepted" {
+    accepts_files "$LAST"
 }
 
-@test "a stopped cluster of each release restarts with all its state" {
-    for release in $RELEASES; do
-        unpack "$release"
-        db="$REHOME_HOME/clusters/small/proc/icma/icm.db"
-        rows="select RecoveryKey, RowChecksum from Termination_Call_Detail order by RecoveryKey"
-        sqlite3 "$db" "$rows" >"$BATS_TEST_TMPDIR/rows"
-        [ -s "$BATS_TEST_TMPDIR/rows" ]
-        topology=$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")
-        "$REHOME" up --topology small --phones 60 --quiet
-        # Processes compare this number when they connect, so two releases must agree on it during a rolling upgrade.
-        [ "$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")" = "$topology" ]
-        [ -z "$(lacks "$BATS_TEST_TMPDIR/rows" <(sqlite3 "$db" "$rows"))" ]
-        "$REHOME" raft log --tail 1000 >"$BATS_TEST_TMPDIR/log"
-        grep -q 'note.kept' "$BATS_TEST_TMPDIR/log"
-        grep -q 1006 "$BATS_TEST_TMPDIR/log"
-        [ "$("$REHOME" status --json | jq .devices.registered)" = 64 ]
-        "$REHOME" down --quiet
-    done
+# bats test_tags=full
+@test "every topology, scenario and experiment of each earlier release is still accepted" {
+    for release in $EARLIER; do accepts_files "$release"; done
 }
 
-@test "a stopped cluster of each release follows an edited file" {
-    for release in $RELEASES; do
-        unpack "$release"
-        db="$REHOME_HOME/clusters/small/proc/icma/icm.db"
-        rows="select RecoveryKey, RowChecksum from Termination_Call_Detail order by RecoveryKey"
-        sqlite3 "$db" "$rows" >"$files/rows"
-        sed -e 's/^nodes:/&\n  - {name: sub0, role: subscriber, host: 9, services: [callmanager]}/' \
-            -e 's/count: 60/count: 40/' "$files/topologies/small.yaml" >"$files/edited.yaml"
-
-        "$REHOME" up --topology "$files/edited.yaml" --quiet
-        "$REHOME" raft --json | jq_true '[.nodes[].member] == ["voter", "voter", "voter", "voter"]'
-        "$REHOME" registrations --json | jq_true '.registrations | length == 48 and all(.epoch > 2)'
-        [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
-        [[ "$("$REHOME" config set note.kept=still 2>&1)" == *"note.kept=yes"* ]]
-        [ -z "$(lacks "$files/rows" <(sqlite3 "$db" "$rows"))" ]
-        "$REHOME" down --json | jq_true '.verdict != "fail"'
-    done
+keeps_verdict() { # RELEASE
+    unpack "$1"
+    verdicts='[.checks[] | {(.id): .verdict}] | add'
+    # A corrected result: these releases gave TCD-3 a verdict where there was no second logger to compare.
+    corrected='(.checks[] | select(.id == "TCD-3" and .observed == "there is one logger") | .verdict) = "does not apply"'
+    jq -S "$corrected | $verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
+    "$REHOME" check latest --json >"$BATS_TEST_TMPDIR/now.json"
+    jq -S --slurpfile old "$BATS_TEST_TMPDIR/then" "$verdicts | with_entries(select(.key | in(\$old[0])))" \
+        "$BATS_TEST_TMPDIR/now.json" >"$BATS_TEST_TMPDIR/now"
+    diff "$BATS_TEST_TMPDIR/then" "$BATS_TEST_TMPDIR/now"
+    run --separate-stderr "$REHOME" status --run latest --at fault+0.5s --json
+    [ "$(jq -r '.nodes[] | select(.name == "sub1").state' <<<"$output")" = down ]
+    [ "$("$REHOME" tcd --run latest --json | jq '.rows | length')" -gt 10 ]
+    "$REHOME" report latest -o "$BATS_TEST_TMPDIR/report.html"
+    grep -q HOME-1 "$BATS_TEST_TMPDIR/report.html"
 }
 
+@test "a recorded run of the last release keeps its verdict, and can be inspected and reported" {
+    keeps_verdict "$LAST"
+}
+
+# bats test_tags=full
+@test "a recorded run of each earlier release keeps its verdict, and can be inspected and reported" {
+    for release in $EARLIER; do keeps_verdict "$release"; done
+}
+
+restarts() { # RELEASE
+    unpack "$1"
+    db="$REHOME_HOME/clusters/small/proc/icma/icm.db"
+    rows="select RecoveryKey, RowChecksum from Termination_Call_Detail order by RecoveryKey"
+    sqlite3 "$db" "$rows" >"$BATS_TEST_TMPDIR/rows"
+    [ -s "$BATS_TEST_TMPDIR/rows" ]
+    topology=$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")
+    "$REHOME" up --topology small --phones 60 --quiet
+    # Processes compare this number when they connect, so two releases must agree on it during a rolling upgrade.
+    [ "$(jq -r .topology "$REHOME_HOME/clusters/small/cluster.json")" = "$topology" ]
+    [ -z "$(lacks "$BATS_TEST_TMPDIR/rows" <(sqlite3 "$db" "$rows"))" ]
+    "$REHOME" raft log --tail 1000 >"$BATS_TEST_TMPDIR/log"
+    grep -q 'note.kept' "$BATS_TEST_TMPDIR/log"
+    grep -q 1006 "$BATS_TEST_TMPDIR/log"
+    [ "$("$REHOME" status --json | jq .devices.registered)" = 64 ]
+    "$REHOME" down --quiet
+}
+
+@test "a stopped cluster of the last release restarts with all its state" {
+    restarts "$LAST"
+}
+
+# bats test_tags=full
+@test "a stopped cluster of each earlier release restarts with all its state" {
+    for release in $EARLIER; do restarts "$release"; done
+}
+
+follows_edit() { # RELEASE
+    unpack "$1"
+    db="$REHOME_HOME/clusters/small/proc/icma/icm.db"
+    rows="select RecoveryKey, RowChecksum from Termination_Call_Detail order by RecoveryKey"
+    sqlite3 "$db" "$rows" >"$files/rows"
+    sed -e 's/^nodes:/&\n  - {name: sub0, role: subscriber, host: 9, services: [callmanager]}/' \
+        -e 's/count: 60/count: 40/' "$files/topologies/small.yaml" >"$files/edited.yaml"
+
+    "$REHOME" up --topology "$files/edited.yaml" --quiet
+    "$REHOME" raft --json | jq_true '[.nodes[].member] == ["voter", "voter", "voter", "voter"]'
+    "$REHOME" registrations --json | jq_true '.registrations | length == 48 and all(.epoch > 2)'
+    [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
+    [[ "$("$REHOME" config set note.kept=still 2>&1)" == *"note.kept=yes"* ]]
+    [ -z "$(lacks "$files/rows" <(sqlite3 "$db" "$rows"))" ]
+    "$REHOME" down --json | jq_true '.verdict != "fail"'
+}
+
+@test "a stopped cluster of the last release follows an edited file" {
+    follows_edit "$LAST"
+}
+
+# bats test_tags=full
+@test "a stopped cluster of each earlier release follows an edited file" {
+    for release in $EARLIER; do follows_edit "$release"; done
+}
+
+# bats test_tags=full
 @test "the stamps and the carried state of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/carried-1.tar.xz -C "$REHOME_HOME"
@@ -209,6 +249,7 @@ says_all() {
     eventually 30 has_row
 }
 
+# bats test_tags=full
 @test "the carried state of a recovery and a backup of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/era-1.tar.xz -C "$REHOME_HOME"
@@ -219,6 +260,7 @@ says_all() {
     [[ "$("$REHOME" forward 1005 1008 --node sub2 2>&1)" == *"forward 1005 1006"* ]]
 }
 
+# bats test_tags=full
 @test "the identities of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/identity-1.tar.xz -C "$REHOME_HOME"
@@ -228,6 +270,7 @@ says_all() {
     [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
 }
 
+# bats test_tags=full
 @test "a trimmed run and a trimmed cluster of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/trimmed-1.tar.xz -C "$REHOME_HOME"
@@ -241,6 +284,7 @@ says_all() {
     "$REHOME" status --json | jq_true '.disk.budget_bytes == 16000000 and .disk.failed == null'
 }
 
+# bats test_tags=full
 @test "the SIP messages, the secrets and the CTI sessions of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/edges-1.tar.xz -C "$REHOME_HOME"
@@ -257,17 +301,24 @@ says_all() {
     cmp "$REHOME_HOME/sip.pcap" "$BATS_TEST_TMPDIR/cluster.pcap"
 }
 
-@test "the campaign and the impact result of each release are read" {
-    for release in $RELEASES; do
-        [ "$release" != c608804 ] || continue # it had neither
-        unpack "$release"
-        stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
-        [[ "$stored" == *controller_without_partner* ]]
-        [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
+reads_results() { # RELEASE
+    [ "$1" != c608804 ] || return 0 # it had neither
+    unpack "$1"
+    stored=$(jq -c .findings "$REHOME_HOME"/impact/*/impact.json)
+    [[ "$stored" == *controller_without_partner* ]]
+    [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
 
-        sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
-        run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
-        [ "$(jq .passed <<<"$output")" = 2 ]
-        sha256sum --check "$BATS_TEST_TMPDIR/sums"
-    done
+    sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
+    run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
+    [ "$(jq .passed <<<"$output")" = 2 ]
+    sha256sum --check "$BATS_TEST_TMPDIR/sums"
+}
+
+@test "the campaign and the impact result of the last release are read" {
+    reads_results "$LAST"
+}
+
+# bats test_tags=full
+@test "the campaign and the impact result of each earlier release are read" {
+    for release in $EARLIER; do reads_results "$release"; done
 }

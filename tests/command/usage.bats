@@ -319,7 +319,7 @@ words() {
 
     while read -r word; do
         "$REHOME" explain "$word"
-    done < <(grep -ohP '\.\K\w+(?= number$)' tests/compat/*/json.txt | grep -v '^sub[0-9]' | sort -u)
+    done < <(grep -ohP '\.\K\w+(?= number$)' tests/compat/json.txt | grep -v '^sub[0-9]' | sort -u)
 }
 
 @test "words that are mistaken for commands get the command that was meant" {

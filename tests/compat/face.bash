@@ -1,6 +1,18 @@
 # face: lists the public interface of the command $REHOME, one item on each line, sorted. Every later release must
 # keep all items of an earlier one (tests/command/released.bats).
 
+# face_add NEW KEPT: adds the items of the five lists in the folder NEW to those in KEPT. It takes no item away.
+face_add() {
+    local list headings
+    for list in options json http junit csv; do
+        LC_ALL=C sort -u -o "$2/$list.txt" "$1/$list.txt" "$2/$list.txt"
+    done
+
+    # A heading that has only gained columns holds the promise of the shorter one, which sorts just before it.
+    headings=$(awk 'NR > 1 && index($0, before ",") != 1 { print before } { before = $0 } END { print before }' "$2/csv.txt")
+    echo "$headings" >"$2/csv.txt"
+}
+
 # "COMMAND", "COMMAND --option", and "COMMAND --option word" for each word that the option takes.
 face_options() {
     local command

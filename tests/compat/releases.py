@@ -79,7 +79,7 @@ def version_in(text: str) -> Version:
 def compared() -> list[Release]:
     """Each release has a folder here, named after its commit. The oldest comes first."""
     releases = []
-    for path in HERE.glob("*/options.txt"):
+    for path in HERE.glob("*/files.tar.xz"):
         top = git("show", f"{path.parent.name}:CMakeLists.txt").decode()
         releases.append(Release(version_in(top.partition("project(")[2]), path.parent.name))
     return sorted((release for release in releases if release.version >= OLDEST), key=lambda release: release.version)

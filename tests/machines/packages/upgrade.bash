@@ -6,7 +6,7 @@
 upgrade_cache=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/released/$(root_suite)
 
 upgrade_releases() { (cd tests/compat && printf '%s\n' */ | tr -d /); }
-upgrade_last_release() { upgrade_releases | xargs git log --no-walk --format=%h --abbrev=8 | sed -n 1p; }
+upgrade_last_release() { cat tests/compat/last.txt; }
 
 upgrade_build() { # upgrade_build COMMIT
     local source=$work/source built=$upgrade_cache/$1
