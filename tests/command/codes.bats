@@ -108,6 +108,7 @@ lost() {
     grep -q '^rehome: cannot write to standard output' "$BATS_TEST_TMPDIR/said"
 }
 
+# bats test_tags=full
 @test "every command exits 74 if its output cannot be written, whether long or short" {
     lost --help
     lost --version

@@ -11,7 +11,6 @@ teardown() { "$REHOME" down --destroy --no-report --quiet >/dev/null 2>&1 || tru
 # has_event DEVICE FILTER: an event at this phone satisfies the filter.
 has_event() { "$REHOME" events --device "$1" --json | jq_true "any(.events[]; $2)"; }
 
-# bats test_tags=main
 @test "an agent whose phone is forwarded gets routed calls, and no forward fails the verdict" {
     rehome_daemons
     "$REHOME" up --topology small --quiet

@@ -14,6 +14,7 @@ teardown() { "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true; }
 
 members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
 
+# bats test_tags=full
 @test "a node removal before a cluster restart is not reported as a fault of the next run" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft remove sub1 --quiet

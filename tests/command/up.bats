@@ -98,6 +98,7 @@ sys.stdin.read()' 3>&-; }
     nothing_runs
 }
 
+# bats test_tags=full
 @test "start exits 73 for a port that was taken while the process was down, and shows how to find the owner" {
     "$REHOME" up --topology small --quiet
     block=$(jq -r .block "$REHOME_HOME/clusters/small/cluster.json")
