@@ -16,48 +16,57 @@
 
 /* The mechanisms of a host, in the order in which they are set. A process can have one fault of
  * each, but many cuts and slow links. */
-enum part { PART_CUTS, PART_PLUG, PART_LANES, PART_DISK, PART_CLOCK, PART_CPU, PART_MEMORY, PARTS };
+enum mechanism {
+    MECHANISM_CUTS,
+    MECHANISM_PLUG,
+    MECHANISM_LANES,
+    MECHANISM_DISK,
+    MECHANISM_CLOCK,
+    MECHANISM_CPU,
+    MECHANISM_MEMORY,
+    MECHANISMS
+};
 
 /* One run of the operation. */
 struct pass {
     const struct cluster *cluster;
     struct faults wanted;
     const struct fault *changed; /* it begins or ends; NULL: none does */
-    uint64_t scope[PARTS];       /* the processes at which each part is set */
+    uint64_t scope[MECHANISMS];  /* the processes at which each mechanism is set */
     bool notes_lapses;
     uint64_t unreached;
-    int code; /* the first error; the other parts are still set */
+    int code; /* the first error; the other mechanisms are still set */
 };
 
-/* PARTS: the fault is no setting of a host. */
-static enum part part_of(const struct fault *f)
+/* MECHANISMS: the fault is no setting of a host. */
+static enum mechanism mechanism_of(const struct fault *f)
 {
     if (faults_is_cut(f)) {
-        return PART_CUTS;
+        return MECHANISM_CUTS;
     }
     if (fault_row(f->kind)->target == FAULT_TARGET_DISK) {
-        return PART_DISK;
+        return MECHANISM_DISK;
     }
 
     switch ((int)f->kind) {
     case FAULT_UNPLUG:
-        return PART_PLUG;
+        return MECHANISM_PLUG;
     case FAULT_SLOW:
-        return PART_LANES;
+        return MECHANISM_LANES;
     case FAULT_CLOCK:
-        return PART_CLOCK;
+        return MECHANISM_CLOCK;
     case FAULT_STARVE_CPU:
-        return PART_CPU;
+        return MECHANISM_CPU;
     case FAULT_STARVE_MEMORY:
-        return PART_MEMORY;
+        return MECHANISM_MEMORY;
     default:
-        return PARTS;
+        return MECHANISMS;
     }
 }
 
 bool reconcile_covers(const struct fault *f)
 {
-    return part_of(f) != PARTS;
+    return mechanism_of(f) != MECHANISMS;
 }
 
 static uint64_t affected(const struct pass *p, const struct fault *f)
@@ -65,13 +74,13 @@ static uint64_t affected(const struct pass *p, const struct fault *f)
     return faults_affected(&p->cluster->topology, f) & proc_set_all(&p->cluster->topology);
 }
 
-/* The processes that should have a fault of this part. */
-static uint64_t wanted_at(const struct pass *p, enum part part)
+/* The processes that should have a fault of this mechanism. */
+static uint64_t wanted_at(const struct pass *p, enum mechanism mechanism)
 {
     uint64_t procs = 0;
     for (uint32_t i = 0; i < p->wanted.n; i++) {
         const struct fault *f = &p->wanted.at[i];
-        if (part_of(f) == part) {
+        if (mechanism_of(f) == mechanism) {
             procs |= affected(p, f);
         }
     }
@@ -97,11 +106,11 @@ static void keep_error(struct pass *p, int code)
     }
 }
 
-/* -- The parts. -- */
+/* -- The mechanisms. -- */
 
-static struct backend_hosts hosts_of(const struct pass *p, enum part part, uint64_t among)
+static struct backend_hosts hosts_of(const struct pass *p, enum mechanism mechanism, uint64_t among)
 {
-    return (struct backend_hosts){.at = p->scope[part] & among & ~p->unreached,
+    return (struct backend_hosts){.at = p->scope[mechanism] & among & ~p->unreached,
                                   .changed = p->changed != NULL};
 }
 
@@ -122,7 +131,7 @@ static void note_lapse(struct pass *p, const struct fault *f, uint64_t lacked)
 
 static void set_cuts(struct pass *p)
 {
-    struct backend_hosts hosts = hosts_of(p, PART_CUTS, UINT64_MAX);
+    struct backend_hosts hosts = hosts_of(p, MECHANISM_CUTS, UINT64_MAX);
     if (hosts.at == 0) {
         return;
     }
@@ -130,7 +139,7 @@ static void set_cuts(struct pass *p)
     struct cut *cuts = memory_new(p->wanted.n + 1, sizeof *cuts);
     uint32_t n = 0;
     for (uint32_t i = 0; i < p->wanted.n; i++) {
-        if (part_of(&p->wanted.at[i]) == PART_CUTS) {
+        if (mechanism_of(&p->wanted.at[i]) == MECHANISM_CUTS) {
             cuts[n++] = p->wanted.at[i].cut;
         }
     }
@@ -146,9 +155,9 @@ static void set_cuts(struct pass *p)
 /* Set one wanted fault other than a cut. */
 static void set_on(struct pass *p, const struct fault *f)
 {
-    const enum part part = part_of(f);
-    const bool of_network = part == PART_PLUG || part == PART_LANES;
-    struct backend_hosts hosts = hosts_of(p, part, affected(p, f));
+    const enum mechanism mechanism = mechanism_of(f);
+    const bool of_network = mechanism == MECHANISM_PLUG || mechanism == MECHANISM_LANES;
+    struct backend_hosts hosts = hosts_of(p, mechanism, affected(p, f));
 
     /* The other faults need the process, and are set again when it starts. */
     if (!of_network && f->step != FAULT_BEGINS) {
@@ -158,7 +167,7 @@ static void set_on(struct pass *p, const struct fault *f)
         return;
     }
 
-    if (part == PART_PLUG) {
+    if (mechanism == MECHANISM_PLUG) {
         keep_error(p, backend_of(p->cluster)->plug(p->cluster, false, &hosts));
     } else {
         struct script on = degrade_script(p->cluster, f, "on");
@@ -177,7 +186,7 @@ static void put_lanes(FILE *out, const struct cluster *c, struct proc_id id, con
     fprintf(out, "HOST=%u KEEP='", topology_proc_of(&c->topology, id)->host);
     for (uint32_t i = 0; i < p->wanted.n; i++) {
         const struct fault *f = &p->wanted.at[i];
-        if (part_of(f) == PART_LANES && proc_set_has(affected(p, f), id)) {
+        if (mechanism_of(f) == MECHANISM_LANES && proc_set_has(affected(p, f), id)) {
             fprintf(out, " %u", f->id);
         }
     }
@@ -185,14 +194,15 @@ static void put_lanes(FILE *out, const struct cluster *c, struct proc_id id, con
 }
 
 /* Remove a fault of the disk, the clock or a limit from processes that should have none. */
-static int set_process_off(const struct pass *p, enum part part, struct backend_hosts *hosts)
+static int set_process_off(const struct pass *p, enum mechanism mechanism,
+                           struct backend_hosts *hosts)
 {
-    static const enum fault_kind kinds[PARTS] = {[PART_DISK] = FAULT_DISK_SLOW,
-                                                 [PART_CLOCK] = FAULT_CLOCK,
-                                                 [PART_CPU] = FAULT_STARVE_CPU,
-                                                 [PART_MEMORY] = FAULT_STARVE_MEMORY};
+    static const enum fault_kind kinds[MECHANISMS] = {[MECHANISM_DISK] = FAULT_DISK_SLOW,
+                                                      [MECHANISM_CLOCK] = FAULT_CLOCK,
+                                                      [MECHANISM_CPU] = FAULT_STARVE_CPU,
+                                                      [MECHANISM_MEMORY] = FAULT_STARVE_MEMORY};
     const struct cluster *c = p->cluster;
-    const struct fault any = {.kind = kinds[part]};
+    const struct fault any = {.kind = kinds[mechanism]};
 
     struct script off = degrade_script(c, p->changed != NULL ? p->changed : &any, "off");
     off.at = hosts->at;
@@ -205,23 +215,23 @@ static int set_process_off(const struct pass *p, enum part part, struct backend_
     return code;
 }
 
-/* Remove what the hosts have of this part, and should not have. */
-static void set_off(struct pass *p, enum part part)
+/* Remove what the hosts have of this mechanism, and should not have. */
+static void set_off(struct pass *p, enum mechanism mechanism)
 {
-    const uint64_t among = part == PART_LANES ? UINT64_MAX : ~wanted_at(p, part);
-    struct backend_hosts hosts = hosts_of(p, part, among);
+    const uint64_t among = mechanism == MECHANISM_LANES ? UINT64_MAX : ~wanted_at(p, mechanism);
+    struct backend_hosts hosts = hosts_of(p, mechanism, among);
     if (hosts.at == 0) {
         return;
     }
 
-    if (part == PART_PLUG) {
+    if (mechanism == MECHANISM_PLUG) {
         keep_error(p, backend_of(p->cluster)->plug(p->cluster, true, &hosts));
-    } else if (part == PART_LANES) {
+    } else if (mechanism == MECHANISM_LANES) {
         struct script off = {
             .name = "slow", .verb = "off", .at = hosts.at, .variables = put_lanes, .context = p};
         keep_error(p, script_set(p->cluster, &off, &hosts));
     } else {
-        keep_error(p, set_process_off(p, part, &hosts));
+        keep_error(p, set_process_off(p, mechanism, &hosts));
     }
     p->unreached |= hosts.unreached;
 }
@@ -254,9 +264,9 @@ static void want_delay(struct pass *p)
 
 static void add_whole(struct pass *p, uint64_t procs)
 {
-    for (enum part part = 0; part < PARTS; part++) {
-        if (part != PART_DISK || p->cluster->disks) {
-            p->scope[part] |= procs;
+    for (enum mechanism mechanism = 0; mechanism < MECHANISMS; mechanism++) {
+        if (mechanism != MECHANISM_DISK || p->cluster->disks) {
+            p->scope[mechanism] |= procs;
         }
     }
 }
@@ -285,14 +295,14 @@ static void name_unreached(const struct pass *p)
 static int run(struct pass *p)
 {
     if (backend_of(p->cluster)->cut == NULL) {
-        p->scope[PART_CUTS] = p->scope[PART_PLUG] = p->scope[PART_LANES] = 0;
+        p->scope[MECHANISM_CUTS] = p->scope[MECHANISM_PLUG] = p->scope[MECHANISM_LANES] = 0;
     }
 
     set_cuts(p);
-    for (enum part part = PART_PLUG; part < PARTS; part++) {
-        set_off(p, part);
+    for (enum mechanism mechanism = MECHANISM_PLUG; mechanism < MECHANISMS; mechanism++) {
+        set_off(p, mechanism);
         for (uint32_t i = 0; i < p->wanted.n; i++) {
-            if (part_of(&p->wanted.at[i]) == part) {
+            if (mechanism_of(&p->wanted.at[i]) == mechanism) {
                 set_on(p, &p->wanted.at[i]);
             }
         }
@@ -311,7 +321,7 @@ int reconcile_fault(const struct cluster *c, const struct faults *all, const str
         want_delay(&p);
     }
     p.changed = f;
-    p.scope[part_of(f)] = affected(&p, f);
+    p.scope[mechanism_of(f)] = affected(&p, f);
 
     const int code = run(&p);
     machines_set_behind(c, p.unreached, true);
@@ -338,8 +348,8 @@ static int note_caught_up(const struct pass *p, uint64_t behind, uint64_t ran)
 int reconcile_hosts(const struct cluster *c, const struct faults *all, uint64_t procs)
 {
     struct pass p = begin(c, all);
-    for (enum part part = 0; part < PARTS; part++) {
-        p.scope[part] = procs & wanted_at(&p, part);
+    for (enum mechanism mechanism = 0; mechanism < MECHANISMS; mechanism++) {
+        p.scope[mechanism] = procs & wanted_at(&p, mechanism);
     }
     if (backend_of(c)->away) {
         add_whole(&p, procs);
@@ -361,8 +371,8 @@ int reconcile_listed(const struct cluster *c, const struct faults *all)
 
     /* Nothing but a reboot takes a fault from a disk, and setting it again would reset the count of
      * refused writes. */
-    for (enum part part = 0; part < PARTS; part++) {
-        p.scope[part] = part != PART_DISK ? wanted_at(&p, part) : 0;
+    for (enum mechanism mechanism = 0; mechanism < MECHANISMS; mechanism++) {
+        p.scope[mechanism] = mechanism != MECHANISM_DISK ? wanted_at(&p, mechanism) : 0;
     }
     add_whole(&p, behind);
     want_delay(&p);
