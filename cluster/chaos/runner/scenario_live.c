@@ -148,7 +148,7 @@ static void note_fallback(void *context, const struct event *e, const char *line
     }
 }
 
-/* No query returns a node's configuration, but each node logs the writes that it applies. */
+/* A read would need a node that is up, so this goes by the writes that the nodes have logged. */
 static bool fallback_is_manual(void *context)
 {
     const struct scenario_live *live = context;
