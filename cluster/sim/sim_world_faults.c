@@ -198,6 +198,9 @@ void sim_world_order_fleets(struct sim_world *w, struct msg_op_command *command)
     }
 }
 
+/* A fleet that restarts gets all its gateways and CVP servers back. The fleets are not synchronised
+ * afterwards: the restarted one forgets what the others have lost, and they avoid its entries until
+ * each fault's time is over. */
 static void order_entry(struct sim_world *w, const struct sim_fault *f, bool lost)
 {
     struct msg_op_command command = {.verb = OP_VERB_ENTRY, .value = lost};

@@ -2,7 +2,12 @@
  * by the hour.
  *
  * The records of one call may lie in the files of several nodes, so all are kept until the end, in
- * 24 bytes each. */
+ * 24 bytes each.
+ *
+ * Unanswered calls do not count, because Unified CM records them all only if a service parameter is
+ * set. The busy hour is a clock hour, which users can compare with their own reports, although it
+ * may split a peak in two. It is the single busiest one, and no mean of days, because a failure
+ * costs most then. */
 #ifndef CLUSTER_SITE_CDR_CALLS_H
 #define CLUSTER_SITE_CDR_CALLS_H
 

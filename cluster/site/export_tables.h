@@ -1,5 +1,8 @@
 /* export_tables: reads the members of an export. It names every column that rehome looks at; the
- * others, which hold passwords and people's names, never leave the CSV reader. */
+ * others, which hold passwords and people's names, never leave the CSV reader.
+ *
+ * No real gateway.csv with rows was at hand, and it is not confirmed that appuser.csv lists device
+ * profiles under DEVICE NAME. */
 #ifndef CLUSTER_SITE_EXPORT_TABLES_H
 #define CLUSTER_SITE_EXPORT_TABLES_H
 

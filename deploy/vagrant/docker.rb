@@ -1,4 +1,8 @@
-# docker: the machines as containers, for `vagrant up --provider docker` (docs/development/adr/0025). podman may stand behind the name docker.
+# docker: the machines as containers, for `vagrant up --provider docker`. podman may stand behind the name docker.
+#
+# Some hosts run virtual machines badly or not at all, and testing the Vagrantfile on emulated ones takes an hour. A container has systemd and
+# sshd. In place of --privileged it gets four more capabilities, but none to load modules, set the clock or reboot; with SYS_ADMIN it is still
+# no security boundary. It mounts only its own control group, because the host's would hand the host's services to its systemd.
 #
 # Vagrant starts and stops the containers. The image and the networks are made here: Vagrant would build the image once for each
 # machine, and its code for networks cannot read what podman answers.

@@ -1,5 +1,9 @@
-/* without_aio: a node writes its log without the kernel's asynchronous I/O
- * (docs/development/adr/0020).
+/* without_aio: a node writes its log without the kernel's asynchronous I/O.
+ *
+ * libraft creates an AIO context for each segment of its log, and the kernel takes 20 to 50 ms to
+ * destroy one. Requests would wait that long when a segment closes, and a killed node's sockets
+ * would close that much later. Without AIO, a single registration takes up to 0.1 ms longer, and is
+ * as durable. tests/command/raft.bats notices if another libraft gets the kernel's AIO again.
  *
  * libraft reaches that interface through syscall(), so this program defines its own syscall(). It
  * refuses non-blocking writes. libraft then falls back as it does on tmpfs: a thread of the pool

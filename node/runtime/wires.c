@@ -523,7 +523,7 @@ enum err wires_new(const struct wires_config *config, struct wires **ret_wires)
     w->epoll = epoll;
     w->sweep_at = INSTANT_NEVER;
 
-    /* Stay below the descriptor at which the links' doors shut (ADR 0011), so that a flood of
+    /* Stay below the descriptor at which the links' doors shut (listener.h), so that a flood of
      * streams keeps no peer of the cluster waiting. */
     _Static_assert(LISTENER_FILES_MAX * 3 / 4 * 11 / 12 >= WIRE_STREAMS_MAX + 512,
                    "the descriptors suffice for all streams, beside the links and files");

@@ -3,7 +3,11 @@
  * A flaw is reported only if it is in the site's file and a simulated loss shows its harm. All
  * remedies go into one mended site, because one flaw can hide another, and every single loss is
  * simulated again on that site. A loss that leaves something down and fits no known flaw is a
- * finding, too. A flaw that depends on a guess is none: questions.h asks about it. */
+ * finding, too. A flaw that depends on a guess is none: questions.h asks about it.
+ *
+ * The loss of the only data centre is no finding if all phones stand there too, because no change
+ * to the servers would help. A lost place's gateways make no finding while another place has one,
+ * because the carrier sends callers there. */
 #ifndef CLUSTER_STUDY_IMPACT_DESIGN_FINDINGS_H
 #define CLUSTER_STUDY_IMPACT_DESIGN_FINDINGS_H
 

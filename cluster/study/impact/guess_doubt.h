@@ -1,5 +1,14 @@
 /* guess_doubt: which results of a study depend on a guess of the site's file
- * (node/base/guess.h). */
+ * (node/base/guess.h). The guesses have too many possible answers to simulate, so rules decide:
+ *
+ *   guess              what depends on it
+ *   server             the losses of that server, and whether its `capacity` is enough
+ *   place, links       the losses of links and places
+ *   ctimanager         the loss of a CTI Manager, and any that leaves a PG without an active side
+ *   gateways           any loss that leaves a gateway out or unrouted
+ *   agents             the counts of agents, and any loss that stops a number by their phones
+ *   traffic, channels  whether the remaining channels are enough
+ *   timers, role       only times, and where the configuration can be changed */
 #ifndef CLUSTER_STUDY_IMPACT_GUESS_DOUBT_H
 #define CLUSTER_STUDY_IMPACT_GUESS_DOUBT_H
 

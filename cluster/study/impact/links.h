@@ -3,7 +3,11 @@
  *
  * Traffic takes the way with the fewest links, and only data centres (places with servers) forward
  * it. Another way of the same length is a backup; a longer one is not. A place that no link names
- * is connected to every data centre, and so is a process without a place. */
+ * is connected to every data centre, and so is a process without a place.
+ *
+ * A site may have hundreds of links, but a cut acts on processes, of which a cluster has few. So
+ * links exist only in a study, which turns a lost one into ordinary cuts, and a fleet plays the
+ * SRST routers of its phones. A network that reroutes looks worse than it is. */
 #ifndef CLUSTER_STUDY_IMPACT_LINKS_H
 #define CLUSTER_STUDY_IMPACT_LINKS_H
 

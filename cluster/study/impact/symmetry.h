@@ -1,7 +1,12 @@
-/* symmetry: finds the losses that are equal but for names, so that only one is played (ADR 0036).
+/* symmetry: finds the losses that are equal but for names, so that only one is played.
  *
  * Two losses are equal if the servers, fleets, groups, PG pairs and places of the site can be
- * renamed so that the site stays the same, and one loss becomes the other. */
+ * renamed so that the site stays the same, and one loss becomes the other. A large site repeats one
+ * cell of servers, and each loss costs a simulation of the whole site. A renaming that is missed
+ * only costs time.
+ *
+ * A new topology field that changes how a server or device behaves must be added to the facts in
+ * symmetry.c, or unequal losses pass for equal. */
 #ifndef CLUSTER_STUDY_IMPACT_SYMMETRY_H
 #define CLUSTER_STUDY_IMPACT_SYMMETRY_H
 

@@ -1,7 +1,9 @@
 /* raft_greeting: the handshake between two nodes before libraft may read from their connection.
  *
  * libraft trusts whatever arrives on its TCP port: a header with a wrong count ends the process, a
- * high term deposes the leader. So only a node that holds a key of this cluster gets that far:
+ * high term deposes the leader. Addresses prove nothing on one machine, and checking each message
+ * would still let a stranger raise the term. So only a node that holds a key of this cluster gets
+ * that far, and it is then fully trusted:
  *
  *     dialler ── HELLO   magic, its node id, nonce          ──► listener
  *     dialler ◄─ ANSWER  magic, nonce, proof of the listener ── listener

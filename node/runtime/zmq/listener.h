@@ -8,7 +8,11 @@
  * LISTENER_PAUSE_MS the kernel answers no new connection on that port. Existing connections stay,
  * but unauthenticated ones are dropped meanwhile, because a handshake is limited to
  * LISTENER_HANDSHAKE_MS. (Unbinding would not do: libzmq closes all connections of a socket that it
- * unbinds.) */
+ * unbinds.) Honest peers without a connection wait too.
+ *
+ * The pause begins at three quarters of the limit, and uses a socket filter, or a TCP signature
+ * where that needs a privilege (node/runtime/os/listen.c). If the kernel grants neither, the
+ * process logs door_not_shut, and goes on accepting. */
 #ifndef NODE_RUNTIME_ZMQ_LISTENER_H
 #define NODE_RUNTIME_ZMQ_LISTENER_H
 

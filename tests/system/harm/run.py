@@ -1,6 +1,9 @@
 #!/usr/bin/env python3
 """Harms each command that changes stored state at each of its steps, and holds it to the rules of docs/reference/failing.md.
 
+It uses strace to fail a command's reads and writes one by one, and to kill it at those writes. Each time, it checks the stored state,
+repeats the command, and tries the undo. It covers only the command itself, on the backend `local`.
+
 Prints what does not hold, a line for each command, and `N passed, M failed`."""
 import argparse
 import random
