@@ -305,6 +305,23 @@ static void resend(struct member *m, struct instant at)
     member_read_resend(m, at);
 }
 
+/* Returns whether the message is about reads. */
+static bool take_read_message(struct member *m, struct proc_id peer, const struct msg *msg)
+{
+    if (msg->kind == MSG_READ_INDEX) {
+        member_confirm_request(m, peer, &msg->read_index);
+    } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
+        on_read_answer(m, &msg->read_index_answer);
+    } else if (msg->kind == MSG_READ_ROUND) {
+        member_confirm_round(m, peer, &msg->read_round);
+    } else if (msg->kind == MSG_READ_ROUND_ANSWER) {
+        member_confirm_round_answer(m, peer, &msg->read_round_answer);
+    } else {
+        return false;
+    }
+    return true;
+}
+
 void member_message(struct member *m, struct instant now, struct proc_id peer,
                     const struct msg *msg)
 {
@@ -318,6 +335,10 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
 
     struct member_peer *p = &m->peers[peer.v - 1];
     p->counted = now;
+
+    if (take_read_message(m, peer, msg)) {
+        return;
+    }
 
     if (msg->kind == MSG_PROPOSE && proc_id_eq(msg->propose.origin, peer)) {
         member_lead_propose(m, peer, msg);
@@ -333,14 +354,6 @@ void member_message(struct member *m, struct instant now, struct proc_id peer,
         on_granted(m, &msg->lease_granted);
     } else if (msg->kind == MSG_DISMISSED) {
         replica_members_dismiss(&m->replica, peer, msg->dismissed.index);
-    } else if (msg->kind == MSG_READ_INDEX) {
-        member_confirm_request(m, peer, &msg->read_index);
-    } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
-        on_read_answer(m, &msg->read_index_answer);
-    } else if (msg->kind == MSG_READ_ROUND) {
-        member_confirm_round(m, peer, &msg->read_round);
-    } else if (msg->kind == MSG_READ_ROUND_ANSWER) {
-        member_confirm_round_answer(m, peer, &msg->read_round_answer);
     } else {
         m->dropped++;
     }

@@ -20,7 +20,8 @@ struct proc_id replica_progress_best(const struct replica *r);
 
 /* Inspect an incoming message before libraft does. May change its term. */
 void replica_progress_receive(struct replica *r, struct raft_message *message);
-/* A batch or a read of `node` waits until that node learns that `index` is committed, so notify it without waiting for libraft's next heartbeat. */
+/* A batch or a read of `node` waits until that node learns that `index` is committed, so notify it
+ * without waiting for libraft's next heartbeat. */
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index);
 /* On a leader, after every event: trace changes and notify waiting followers. */
 void replica_progress_poll(struct replica *r);

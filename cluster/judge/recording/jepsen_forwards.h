@@ -1,5 +1,5 @@
-/* jepsen_forwards: the writes and reads of forwards and settings, in the form that Jepsen writes and Porcupine's
- * key-value parser reads (docs/reference/chaos.md). */
+/* jepsen_forwards: the writes and reads of forwards and settings, in the form that Jepsen writes
+ * and Porcupine's key-value parser reads (docs/reference/chaos.md). */
 #ifndef CLUSTER_JUDGE_RECORDING_JEPSEN_FORWARDS_H
 #define CLUSTER_JUDGE_RECORDING_JEPSEN_FORWARDS_H
 

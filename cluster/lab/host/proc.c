@@ -19,12 +19,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define LOG_UNKNOWN_FIELD ": unknown field '" /* as every release prints it */
-#define LOG_END_MAX       2000
-#define BY_SIGNAL         128
-#define THREADS_NTH       18 /* num_threads in /proc/PID/stat, counted from the field after the name */
-#define STARTED_NTH       20 /* starttime, counted likewise */
-#define WAIT_STEP_MS      5
+/* As every release prints it. */
+#define LOG_UNKNOWN_FIELD ": unknown field '"
+
+#define LOG_END_MAX  2000
+#define BY_SIGNAL    128
+#define THREADS_NTH  18 /* num_threads in /proc/PID/stat, counted from the field after the name */
+#define STARTED_NTH  20 /* starttime, counted likewise */
+#define WAIT_STEP_MS 5
 
 /* The fields after the name: state, …, number of threads, …, start time. */
 bool proc_stat_parse(const char *text, struct proc_stat *ret)
