@@ -246,6 +246,14 @@ words() {
     [[ "$output" == *"'raft_serving'"* ]]
 }
 
+@test "explain knows Raft's words, also those for what rehome does not do" {
+    [[ "$("$REHOME" explain ReadIndex)" == *"raft: {reads: index}"* ]]
+    [[ "$("$REHOME" explain lease read)" == *"rehome has none"* ]]
+    [[ "$("$REHOME" explain check-quorum)" == *"steps down"* ]]
+    [[ "$("$REHOME" explain joint consensus)" == *"one member at a time"* ]]
+    [[ "$("$REHOME" explain match index)" == *"in a follower's log"* ]]
+}
+
 # bats test_tags=full
 @test "explain knows every word of the glossary, with its meaning there, and every number of a verdict" {
     # test_explain asks for each word of this list.
