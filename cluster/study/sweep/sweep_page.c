@@ -49,10 +49,14 @@ static void put_chart(FILE *out, const struct sweep_chart *c, struct graph *g, u
 
 static void put_distributions(FILE *out, const struct sweep_chart *c)
 {
+    const uint32_t across = max(c->part->axes[0].n, 1u);
     struct graph g;
+
     for (uint32_t i = 0; i < max(c->part->axes[1].n, 1u); i++) {
-        sweep_charts_distribution(c, i, &g);
-        put_chart(out, c, &g, i + 1);
+        if (!sweep_sum_is_zero(c->sweep, c->part, c->figure, i * across, across)) {
+            sweep_charts_distribution(c, i, &g);
+            put_chart(out, c, &g, i + 1);
+        }
     }
 }
 
@@ -78,7 +82,7 @@ static void put_charts(FILE *out, const struct sweep *s, const struct sweep_part
         if (part->axes_n < 2) {
             put_distributions(out, &c);
         }
-        if (part->axes_n > 0) {
+        if (part->axes_n > 0 && !sweep_sum_is_zero(s, part, c.figure, 0, part->rows_n)) {
             struct graph g;
             sweep_charts_trend(&c, &g);
             put_chart(out, &c, &g, 0);
@@ -265,7 +269,11 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
     PUT(out, "text", part->written.text);
 
     for (uint32_t i = 0; i < s->figures_n; i++) {
-        put_table(out, s, part, s->figures[i]);
+        if (sweep_sum_omits_table(s, part, i)) {
+            PUT(out, "zero", measure_at(s->figures[i])->title, measure_at(s->figures[i])->key);
+        } else {
+            put_table(out, s, part, s->figures[i]);
+        }
         if (s->figures[i] == s->compared && part->written.published_count > 0) {
             put_published(out, s, part);
         }

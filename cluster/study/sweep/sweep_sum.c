@@ -148,6 +148,27 @@ struct sweep_sample sweep_sum_published(const struct sweep *s, const struct swee
     UNREACHABLE("the value was checked with the file");
 }
 
+bool sweep_sum_is_zero(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
+                       uint32_t first_row, uint32_t n)
+{
+    uint32_t zeros = 0;
+    for (uint32_t i = 0; i < n * SWEEP_SIDES; i++) {
+        const struct sweep_sample at =
+            sweep_sum_sample(s, part, first_row + i / SWEEP_SIDES, i % SWEEP_SIDES);
+        const struct measure_sum sum = sweep_sum_figure(&at, figure);
+        if (sweep_sum_never(&at, &sum) > 0 || (sum.n > 0 && sum.of[MEASURE_MAX] != 0)) {
+            return false;
+        }
+        zeros += sum.n;
+    }
+    return zeros > 0;
+}
+
+bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t nth)
+{
+    return nth > 0 && sweep_sum_is_zero(s, part, s->figures[nth], 0, part->rows_n);
+}
+
 bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
 {
     for (uint32_t i = 0; i < part->rows_n; i++) {
