@@ -175,7 +175,8 @@ static int refuse_short_names(const json_t *settings, const struct topology *t)
     json_object_foreach(known, name, value)
     {
         const char *word = setting_short(name);
-        if (word != name && json_object_get(settings, word) != NULL && code == OUTCOME_DONE) {
+        const bool is_short = word != name && !setting_is_of_scenario(word); /* `reads` is both */
+        if (is_short && json_object_get(settings, word) != NULL && code == OUTCOME_DONE) {
             code = outcome_error(OUTCOME_USAGE, HELP,
                                  "there is no setting '%s'; did you mean '%s'?", word, name);
         }
