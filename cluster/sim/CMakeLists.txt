@@ -58,6 +58,7 @@ rehome_library(sim
         sim_members.c
         sim_merge.c
         sim_message.c
+        sim_reads.c
         sim_net.c
         sim_net_flight.c
         sim_net_resend.c

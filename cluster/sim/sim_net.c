@@ -369,7 +369,7 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
     struct conn *c =
         dialled ? conn_of(net, link, from, to, false) : conn_of(net, link, to, from, false);
     int end = dialled ? DIALLER : LISTENER;
-    net->last_flight.number = 0;
+    net->last_flight = (struct sim_net_flight){.number = 0};
     if (c == NULL || !c->open[end]) {
         return ERR_UNKNOWN;
     }
@@ -387,8 +387,8 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
 
     if (link == SIM_NET_RAFT) {
         p->number = ++net->numbered;
-        net->last_flight = (struct sim_net_flight){p->number, from, to, p->due_us};
     }
+    net->last_flight = (struct sim_net_flight){p->number, from, to, p->due_us};
     return ERR_OK;
 }
 

@@ -109,7 +109,7 @@ struct sim_net_flight {
     int64_t due_us; /* 0: it waits for a retransmission */
 };
 
-/* The message that the last sim_net_send sent for libraft; number 0 if it sent none. */
+/* What the last sim_net_send sent; all zero if nothing. Only libraft's messages have a number. */
 struct sim_net_flight sim_net_flight_last(const struct sim_net *net);
 /* Find the message in flight with the lowest number above `after`. */
 bool sim_net_flight_next(const struct sim_net *net, uint32_t after, struct sim_net_flight *ret);

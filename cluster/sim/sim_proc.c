@@ -4,6 +4,7 @@
 #include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_message.h"
 #include "cluster/sim/sim_proc_parts.h"
+#include "cluster/sim/sim_reads.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
@@ -129,12 +130,30 @@ static void ground_hang_up(void *context, enum link link, struct proc_id peer, b
     sim_net_hang_up(p->shared->net, p->self, peer, link, linger);
 }
 
+static void trace_confirmations(struct sim_proc *p, struct proc_id to,
+                                const struct codec_frame *frame)
+{
+    const struct sim_net_flight sent = sim_net_flight_last(p->shared->net);
+    struct codec_batch batch = {frame->batch, frame->batch + frame->batch_len};
+    struct event e = {
+        .kind = EVENT_CONFIRM_SENT, .peer = to, .value = max(sent.due_us - true_now(p), 0)};
+
+    while (sim_reads_describe_next(&batch, &e)) {
+        trace(p, &e);
+    }
+}
+
 static enum err ground_send(void *context, enum link link, struct proc_id peer, bool dialled,
                             const char *routing, const struct codec_frame *frame)
 {
     struct sim_proc *p = context;
     (void)routing;
-    return sim_net_send(p->shared->net, p->self, peer, link, dialled, frame);
+    TRY(sim_net_send(p->shared->net, p->self, peer, link, dialled, frame));
+
+    if (p->shared->raft.trace_messages && link == LINK_MEMBER && frame->batch_len > 0) {
+        trace_confirmations(p, peer, frame);
+    }
+    return ERR_OK;
 }
 
 /* -- A turn. -- */
@@ -155,6 +174,13 @@ static void deliver(void *context, enum link link, struct proc_id peer, const st
 {
     struct sim_proc *p = context;
     const struct audit_input input = {p->self, peer, link, msg};
+
+    if (p->shared->raft.trace_messages && link == LINK_MEMBER) {
+        struct event e = {.kind = EVENT_CONFIRM_RECEIVED, .peer = peer};
+        if (sim_reads_describe(msg, &e)) {
+            trace(p, &e);
+        }
+    }
 
     audit_received(p->shared->audit, &input, p->turn.now);
     p->turn.process->message(p->turn.process->self, p->turn.now, link, peer, msg);

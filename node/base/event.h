@@ -309,7 +309,13 @@
     X(PHONE_TAKEN, phone_taken, "an operator presses the buttons of a phone until it is idle")     \
     X(ABSTAINS, abstains,                                                                          \
       "a node or a controller side may have forgotten its promises; value: 1 at each start until " \
-      "that is mended, then 0; text: why")
+      "that is mended, then 0; text: why")                                                         \
+    X(CONFIRM_SENT, confirm_sent,                                                                  \
+      "a simulated node sent peer a message that confirms a linearizable read; text: its fields; " \
+      "value: us until it is due, 0 if a cut holds it; value2: term, if it has one")               \
+    X(CONFIRM_RECEIVED, confirm_received,                                                          \
+      "a simulated node received such a message of peer as confirm_sent tells; text: its fields; " \
+      "value2: term, if it has one")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -57,6 +57,9 @@
     X(RAFT_SENT, raft_sent, value, due_in, TIME)                            \
     X(RAFT_SENT, raft_sent, value2, term, NUMBER)                           \
     X(RAFT_RECEIVED, raft_received, value2, term, NUMBER)                   \
+    X(CONFIRM_SENT, confirm_sent, value, due_in, TIME)                      \
+    X(CONFIRM_SENT, confirm_sent, value2, term, NUMBER)                     \
+    X(CONFIRM_RECEIVED, confirm_received, value2, term, NUMBER)             \
     X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)                    \
     X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)                   \
     X(ABSTAINS, abstains, value, begins, FLAG)                              \

@@ -32,6 +32,21 @@ static void append_words(const char *text, char *ret, size_t size)
     }
 }
 
+static void read_words(const char *text, char *ret, size_t size)
+{
+    if (is_type(text, "read_index")) {
+        snprintf(ret, size, "a request for a read index");
+    } else if (is_type(text, "read_round")) {
+        snprintf(ret, size, "a request to confirm its lead");
+    } else if (is_type(text, "read_round_result")) {
+        snprintf(ret, size, "a confirmation of the lead");
+    } else if (field_of(text, " index=") != 0) {
+        snprintf(ret, size, "the read index %lld", field_of(text, " index="));
+    } else {
+        snprintf(ret, size, "a refusal of the read");
+    }
+}
+
 void raft_message_words(const char *text, char *ret, size_t size)
 {
     const char *ballot = strncmp(text, "pre_", strlen("pre_")) == 0 ? "pre-vote" : "vote";
@@ -46,6 +61,8 @@ void raft_message_words(const char *text, char *ret, size_t size)
         snprintf(ret, size, "a request for a %s", ballot);
     } else if (is_type(text, "vote_result") || is_type(text, "pre_vote_result")) {
         snprintf(ret, size, "a %s: %s", ballot, field_of(text, " granted=") != 0 ? "yes" : "no");
+    } else if (strncmp(text, "read_", strlen("read_")) == 0) {
+        read_words(text, ret, size);
     } else if (is_type(text, "snapshot")) {
         snprintf(ret, size, "a snapshot up to entry %lld", field_of(text, " last="));
     } else {

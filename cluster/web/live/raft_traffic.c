@@ -8,6 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The simulator numbers only libraft's messages. The others get numbers from here on. */
+#define CONFIRMING UINT32_C(0x80000000)
+
 /* A time of 0 means that it did not happen, or is not known. */
 struct message {
     uint32_t number, copy_of;
@@ -54,21 +57,46 @@ static struct message *find(const struct traffic *t, uint32_t number)
     return t->n > 0 ? bsearch(&number, t->all, t->n, sizeof *t->all, by_number) : NULL;
 }
 
-static void take_sent(struct traffic *t, const struct event *e)
+static void take_sent(struct traffic *t, const struct event *e, uint32_t number, int64_t term,
+                      int64_t due_in_us)
 {
     if (!t->numbered) {
         t->numbered = true;
         t->n = 0;
     }
 
-    struct message *m = add(t, &(struct message){.number = e->epoch,
-                                                 .from = e->proc,
-                                                 .to = e->peer,
-                                                 .term = event_raft_sent_term(e),
-                                                 .sent_us = e->at.us});
+    struct message *m = add(
+        t,
+        &(struct message){
+            .number = number, .from = e->proc, .to = e->peer, .term = term, .sent_us = e->at.us});
     memcpy(m->text, e->text, sizeof m->text);
-    if (event_raft_sent_due_in(e) > 0) {
-        m->due_us = e->at.us + event_raft_sent_due_in(e);
+    if (due_in_us > 0) {
+        m->due_us = e->at.us + due_in_us;
+    }
+}
+
+/* It depends only on the event, so that it is the same in every span. */
+static uint32_t number_confirming(const struct event *e)
+{
+    return CONFIRMING | (uint32_t)(e->seq * (NODES_MAX + 1) + e->proc.v);
+}
+
+/* Of several equal messages it is the one that was due last, because the others may be lost. */
+static void take_confirm_received(struct traffic *t, const struct event *e)
+{
+    struct message *found = NULL;
+    for (size_t i = 0; i < t->n; i++) {
+        struct message *m = &t->all[i];
+        const bool fits = m->received_us == 0 && m->due_us <= e->at.us &&
+                          proc_id_eq(m->from, e->peer) && proc_id_eq(m->to, e->proc) &&
+                          strcmp(m->text, e->text) == 0;
+        if (fits && (found == NULL || m->due_us > found->due_us)) {
+            found = m;
+        }
+    }
+
+    if (found != NULL) {
+        found->received_us = e->at.us;
     }
 }
 
@@ -129,7 +157,12 @@ static bool take(void *context, int64_t id, const struct event *e)
     }
 
     if (e->kind == EVENT_RAFT_SENT) {
-        take_sent(t, e);
+        take_sent(t, e, e->epoch, event_raft_sent_term(e), event_raft_sent_due_in(e));
+    } else if (e->kind == EVENT_CONFIRM_SENT) {
+        take_sent(t, e, number_confirming(e), event_confirm_sent_term(e),
+                  event_confirm_sent_due_in(e));
+    } else if (e->kind == EVENT_CONFIRM_RECEIVED) {
+        take_confirm_received(t, e);
     } else if ((e->kind == EVENT_RAFT_ASK || e->kind == EVENT_RAFT_VOTE) && !t->numbered) {
         take_ballot(t, e);
     } else if (e->kind == EVENT_RAFT_TAMPERED) {

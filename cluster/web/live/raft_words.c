@@ -204,12 +204,12 @@ enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct to
 
     const char *name = topology_name(t, e->proc);
     char words[RAFT_WORDS_LEN];
-    if (e->kind == EVENT_RAFT_SENT) {
+    if (e->kind == EVENT_RAFT_SENT || e->kind == EVENT_CONFIRM_SENT) {
         raft_message_words(e->text, words, sizeof words);
         WRITE_SENTENCE("%s sends %s %.100s", name, topology_name(t, e->peer), words);
         return RAFT_WORDS_MESSAGE;
     }
-    if (e->kind == EVENT_RAFT_RECEIVED) {
+    if (e->kind == EVENT_RAFT_RECEIVED || e->kind == EVENT_CONFIRM_RECEIVED) {
         raft_message_words(e->text, words, sizeof words);
         WRITE_SENTENCE("%s receives from %s %.100s", name, topology_name(t, e->peer), words);
         return RAFT_WORDS_MESSAGE;

@@ -90,11 +90,29 @@ test("a user writes, and reads the old value at a server that is cut off, and th
     await on(leader, "Write");
     await stepUntil("event", `${leader} answers a write`);
     await on(cutOff, "Local read");
-    await row("fail", `Read 1001 (local) at ${cutOff}: 21, at once. Stale: it missed 22`);
+    await row("fail", `Read 1001 (local) at ${cutOff}: 21. Stale: it missed 22`);
 
     await on(other, "Linearizable read");
     await stepUntil("event", `${other} answers a linearizable read`);
     await row("pass", `Read 1001 (linearizable) at ${other}: 22`);
+    await saveAndReplay(tools);
+  }));
+
+test("the messages of a read are seen and decoded, and cannot be dropped", () =>
+  classroom(["lesson-index"], async (tools) => {
+    const { page, sees } = tools;
+    const { stepUntil, moving, on, withRole } = handsOf(tools);
+    const [leader] = await withRole("leader");
+    const [follower] = await withRole("follower");
+
+    await on(leader, "Linearizable read");
+    await page.locator(".in-flight").getByText(`${leader} to ${follower}: a request to confirm its lead`).click();
+    await sees("Heartbeat round for a read, in flight");
+    assert.equal(await page.getByRole("button", { name: "Drop" }).count(), 0);
+
+    await stepUntil("event", `${leader} answers a linearizable read`);
+    await moving("Next event");
+    await sees("Heartbeat round for a read, received");
     await saveAndReplay(tools);
   }));
 

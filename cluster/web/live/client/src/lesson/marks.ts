@@ -1,5 +1,5 @@
 // What the picture of a lesson holds at a moment. The picture and its legend both draw from here.
-import { inFlight, isBallot, isRefusal, kindOf } from "../raft/flight";
+import { inFlight, isBallot, isRead, isRefusal, kindOf } from "../raft/flight";
 import { lastOf, stateOf } from "../raft/Logs";
 import { leaderOf, type Node, nodesOf, termAt } from "../raft/nodes";
 import { cutsAmong } from "../raft/Ring";
@@ -115,7 +115,10 @@ function isNews(m: Message, all: Message[]): boolean {
 function wordsOf({ shows, messages }: Place, m: Message): string {
   if (m.type === "vote") return "vote?";
   if (m.type === "pre_vote") return "pre-vote?";
-  if (isBallot(m)) return isRefusal(m) ? "no" : "yes";
+  if (m.type === "read_index") return "read index?";
+  if (m.type === "read_round") return "still leader?";
+  if (m.type === "read_index_result" && !isRefusal(m)) return `index ${m.fields.index}`;
+  if (isBallot(m) || isRead(m)) return isRefusal(m) ? "no" : "yes";
   if (isRefusal(m)) return `lacks ${m.fields.rejected}`;
   if (m.type === "append_result") return isNews(m, messages) ? `has ${m.fields.last}` : "";
   if (kindOf(m) === "heartbeat") return shows("heartbeats") ? "♥" : "";

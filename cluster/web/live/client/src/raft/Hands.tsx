@@ -8,7 +8,7 @@ import type { Playback } from "../playback";
 import { act } from "../simulation";
 import type { FrameProps, Message } from "../types";
 import { duration } from "../words";
-import { fateOf, inFlight, kindOf, nameOf } from "./flight";
+import { fateOf, inFlight, isRead, kindOf, nameOf } from "./flight";
 import { chosen, type Node, nodesOf } from "./nodes";
 
 type Props = FrameProps & { playback: Playback };
@@ -25,6 +25,10 @@ const TYPES: Record<string, string> = {
   vote_result: "RequestVote result",
   snapshot: "InstallSnapshot",
   timeout_now: "TimeoutNow",
+  read_index: "ReadIndex request",
+  read_index_result: "ReadIndex result",
+  read_round: "Heartbeat round for a read",
+  read_round_result: "Heartbeat round for a read, result",
 };
 /** The names of the paper's Figure 2, where it has one. */
 const FIELDS: Record<string, string> = {
@@ -141,13 +145,14 @@ function Decoded({ site, frame, playback, message }: Props & { message: Message 
         {message.copy_of && ", a copy"}
       </p>
       <p class="fields">
-        {Object.entries({ term: message.term, ...message.fields }).map(([key, value]) => (
+        {Object.entries({ ...(message.term > 0 && { term: message.term }), ...message.fields }).map(([key, value]) => (
           <code key={key}>
             {names[key] ?? key} <b>{key === "granted" ? `${value === 1}` : value}</b>
           </code>
         ))}
       </p>
-      {playback.drives && (
+      {playback.drives && isRead(message) && <p class="soft">Only a cut can hold this message back.</p>}
+      {playback.drives && !isRead(message) && (
         <div class="actions">
           {button("Drop", "drop")}
           {button("Delay", "delay", delay)}

@@ -17,7 +17,9 @@ function answerOf(r: ForwardRequest): [tone: string, text: string] {
   const when = whenOf(r.answered_us - r.asked_us);
   if (r.outcome === "refused") return ["inconclusive", `refused, ${when}`];
   if (r.outcome === "unknown") return ["inconclusive", `outcome unknown, ${when}`];
-  return [r.stale ? "fail" : "pass", `${r.kind === "write" ? "acknowledged" : r.value || "no forward"}, ${when}`];
+
+  const value = r.kind === "write" ? "acknowledged" : r.value || "no forward";
+  return r.stale ? ["fail", `${value}. `] : ["pass", `${value}, ${when}`];
 }
 
 export function Requests({ frame }: { frame: Frame }) {
@@ -27,7 +29,7 @@ export function Requests({ frame }: { frame: Frame }) {
         const [tone, text] = answerOf(r);
         return (
           <li key={i} class={tone}>
-            {questionOf(r)} at {r.node}: <b>{r.stale ? `${text}. ` : text}</b>
+            {questionOf(r)} at {r.node}: <b>{text}</b>
             {r.stale && <strong>Stale: it missed {r.missed || "a write"}</strong>}
           </li>
         );

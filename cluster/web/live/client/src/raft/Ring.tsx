@@ -91,7 +91,7 @@ function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radi
 
 function Packet({ message, at: [x, y], choose }: { message: Message; at: Point; choose: () => void }) {
   const kind = kindOf(message);
-  const sign = { granted: "✓", refusal: "✕", ballot: "?" }[kind];
+  const sign = { granted: "✓", refusal: "✕", ballot: "?", read: "r" }[kind];
   const entry = message.type === "append" ? (message.fields.prev ?? 0) + 1 : "⋯";
   const label = kind === "data" ? `${entry}` : sign;
   const width = Math.max(18, 7 * (label?.length ?? 0) + 4);

@@ -148,6 +148,7 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
           granted: <span class="granted">yes</span>,
           refusal: <span class="refusal">no</span>,
           data: <span class="data">entry</span>,
+          read: <span class="read">for a read</span>,
           heartbeat: <span class="heartbeat">heartbeat, ack</span>,
           lost: "✕ lost",
           won: "◯ term won",

@@ -6,11 +6,14 @@ const CUT = 0.45;
 
 export const isHeartbeat = (m: Message) => m.type === "append" && m.fields.entries === 0;
 export const isBallot = (m: Message) => m.type.includes("vote");
+/** It confirms a linearizable read. Such a message is not libraft's, and cannot be dropped, delayed or duplicated. */
+export const isRead = (m: Message) => m.type.startsWith("read_");
 export const isRefusal = (m: Message) => m.fields.granted === 0 || !!m.fields.rejected;
 
 /** The CSS class of a message. */
 export function kindOf(m: Message): string {
   if (isRefusal(m)) return "refusal";
+  if (isRead(m)) return "read";
   if (isBallot(m)) return m.fields.granted ? "granted" : "ballot";
   if (m.type === "append_result") return "acknowledgement";
   return isHeartbeat(m) ? "heartbeat" : "data";
