@@ -288,9 +288,32 @@ END
 @test "client: the experiment on reads shows what its page says" {
     "$REHOME" sweep reads --seeds 1..3 --report out --json --quiet >sweep.json
 
-    jq_true '[.rows[].figures] | (.[:4] | all(.stale_reads_percent.max == 0) and .[3].read_p50_ms.min > 320 and .[0].read_p50_ms.max < 40)
-        and (.[4:] | all(.read_max_ms.max == 0 and .stale_reads_percent.min > 0 and .stale_max_ms.max < 150))' <sweep.json
-    [ "$(grep -o '<b>Chance that a read sees a write' out/sweep.html | wc -l)" = 1 ]
+    jq_true '[.rows[].figures] | (.[:4] | all(.stale_reads_percent.max == 0) and .[3].read_p50_ms.min > 320 and .[0].read_p50_ms.max < 6)
+        and (.[4:8] | all(.read_max_ms.max == 0 and .stale_reads_percent.min > 0 and .stale_max_ms.max < 150))' <sweep.json
+
+    # Only a follower's local reads are stale, and an entry queues where a round does not.
+    jq_true '[.rows[8:14][].figures] | map(.stale_reads_percent.max > 0) == [false, false, false, true, false, false]
+        and .[1].read_p50_ms.min > 1.3 * .[2].read_p50_ms.max' <sweep.json
+
+    jq_true '[.rows[14:][].figures.read_p50_ms] | length == 32 and all(.formula_holds and .mean > .formula and .mean < .formula + 1.5)
+        and map(.formula) == [2, 40, 80, 160, 2, 40, 80, 160, 4, 80, 160, 320, 4, 80, 160, 320,
+                              15, 35, 60, 110, 10, 10, 10, 10, 25, 45, 70, 120, 20, 20, 20, 20]' <sweep.json
+
+    # No chart has only zeros.
+    [ "$(grep -o '<b>Chance that a read sees a write' out/sweep.html | wc -l)" = 2 ]
+    [ "$(grep -o '<b>Stale reads[^<]*</b><p>With [^.]*' out/sweep.html | sed 's/.*With //' | paste -sd ,)" = "read local,read_at follower" ]
+    [ "$(grep -o 'stale_max_ms</code> is 0 in every trial' out/sweep.html | wc -l)" = 4 ]
+}
+
+@test "client: with a short heartbeat, a fast network has few stale reads" {
+    "$REHOME" sweep reads --vary raft.heartbeat=5ms,30ms --vary slow.latency=1ms --vary read=local --seeds 1..3 --json --quiet >sweep.json
+    jq_true '[.rows[].figures.stale_reads_percent] | .[0].max < 2 and .[1].min > 4' <sweep.json
+}
+
+@test "client: the rate of reads is a setting beside raft.reads, and the formula leaves out reads that queue" {
+    "$REHOME" sweep reads --vary reads=2,50 --vary raft.reads=entry,index --vary read_at=leader --vary writes=0 --seeds 1 --json --quiet >sweep.json
+    jq_true '[.rows[].figures.read_p50_ms] | map(.formula_holds) == [true, false, true, true] and all(.formula == 20)
+        and .[1].mean > 25 and .[3].mean < 21' <sweep.json
 }
 
 @test "client: a step whose request was refused or not answered is not shown as ok" {

@@ -12,7 +12,8 @@
                          max)
 
 static const cyaml_strval_t formulas[] = {{"election", EXPERIMENT_ELECTION},
-                                          {"round_trip", EXPERIMENT_ROUND_TRIP}};
+                                          {"round_trip", EXPERIMENT_ROUND_TRIP},
+                                          {"read", EXPERIMENT_READ}};
 static const cyaml_strval_t stats[] = {{"mean", MEASURE_MEAN},
                                        {"median", MEASURE_P50},
                                        {"p99", MEASURE_P99},

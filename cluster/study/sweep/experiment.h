@@ -13,7 +13,12 @@
 #define EXPERIMENT_LINE_LEN  400
 #define EXPERIMENT_TEXT_LEN  2000
 
-enum experiment_formula { EXPERIMENT_NO_FORMULA, EXPERIMENT_ELECTION, EXPERIMENT_ROUND_TRIP };
+enum experiment_formula {
+    EXPERIMENT_NO_FORMULA,
+    EXPERIMENT_ELECTION,
+    EXPERIMENT_ROUND_TRIP,
+    EXPERIMENT_READ
+};
 
 struct experiment_list {
     char (*at)[EXPERIMENT_LINE_LEN];

@@ -8,6 +8,7 @@
 #include <math.h>
 
 #define SPLIT_VOTES_MAX 0.1 /* as a share of the elections */
+#define SECOND_US       1000000
 
 /* Section 9.2 of Ongaro's dissertation: the vote splits if so many survivors time out within one
  * delay of the first that the others are no majority. */
@@ -56,9 +57,64 @@ static bool adds_delays(const struct scenario *s)
     return false;
 }
 
+/* The delays that every message and every sync meets. */
+struct delays {
+    int64_t link_us, disk_us;
+    bool even; /* the faults do nothing else */
+};
+
+static struct delays delays_of(const struct scenario *s)
+{
+    struct delays d = {.link_us = link_delay_mean_us(s),
+                       .even = s->faults_count <= 1 && scenario_entries_us(s->raft_latency) <= 0};
+
+    for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
+        const struct fault_params *p = &e->params;
+        d.even = d.even && strcmp(e->target, "all:nodes") == 0 &&
+                 fault_params_value(p, FAULT_PARAMS_JITTER) == 0 &&
+                 fault_params_value(p, FAULT_PARAMS_LOSS) == 0 &&
+                 fault_params_value(p, FAULT_PARAMS_RATE) == 0;
+
+        if (e->fault == FAULT_SLOW) {
+            d.link_us += fault_params_value(p, FAULT_PARAMS_LATENCY);
+        } else if (e->fault == FAULT_DISK_SLOW) {
+            d.disk_us += fault_params_value(p, FAULT_PARAMS_LATENCY);
+        } else {
+            d.even = false;
+        }
+    }
+    return d;
+}
+
+/* The leader needs one round trip to a majority, and a follower another one to ask it. An entry
+ * must also be synced, and may have to wait for the read or the write before it. */
+static struct formula predict_read(const struct scenario *s, const struct topology *t)
+{
+    if (s->reads == 0 || s->read == SCENARIO_READ_LOCAL || s->read_at == RAFT_STATE_UNAVAILABLE) {
+        return (struct formula){.mean = MEASURE_NONE};
+    }
+
+    const struct delays d = delays_of(s);
+    const int64_t round_trips = s->read_at == RAFT_STATE_LEADER ? 1 : 2;
+    struct formula f = {.mean = round_trips * 2 * d.link_us,
+                        .holds = d.even && members_count(members_first(t).voters) > 1};
+
+    if (t->raft.reads == TOPOLOGY_READS_ENTRY) {
+        f.mean += d.disk_us;
+        f.holds = f.holds && f.mean < SECOND_US / s->reads && scenario_writes(s) == 0;
+    } else if (d.disk_us > 0) {
+        f.holds = f.holds && scenario_writes(s) == 0; /* the reader may lag behind the commits */
+    }
+    return f;
+}
+
 struct formula formula_predict(enum experiment_formula which, const struct scenario *s,
                                const struct topology *t)
 {
+    if (which == EXPERIMENT_READ) {
+        return predict_read(s, t);
+    }
+
     const int64_t delay_us = link_delay_mean_us(s) + max(scenario_entries_us(s->raft_latency), 0);
     struct formula f = {.mean = MEASURE_NONE};
 

@@ -278,11 +278,11 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
             put_published(out, s, part);
         }
 
-        /* With two settings there are too many distributions for the top of the page. */
-        if (part->axes_n == 2) {
-            fputs("<div class=charts>", out);
+        /* With two settings there are too many distributions to show them unasked. */
+        if (part->axes_n == 2 && !sweep_sum_is_zero(s, part, s->figures[i], 0, part->rows_n)) {
+            fputs("<details><summary>The distributions</summary><div class=charts>", out);
             put_distributions(out, &(struct sweep_chart){s, part, s->figures[i]});
-            fputs("</div>", out);
+            fputs("</div></details>", out);
         }
     }
 
@@ -351,7 +351,10 @@ static void put_method(FILE *out, const struct sweep *s)
         PUT(out, "reads", rate);
     }
     if (s->experiment->formula != EXPERIMENT_NO_FORMULA) {
-        PUT(out, s->experiment->formula == EXPERIMENT_ELECTION ? "election" : "round-trip", NULL);
+        static const char *const fragments[] = {[EXPERIMENT_ELECTION] = "election",
+                                                [EXPERIMENT_ROUND_TRIP] = "round-trip",
+                                                [EXPERIMENT_READ] = "read"};
+        PUT(out, fragments[s->experiment->formula], NULL);
     }
 
     if (s->ask.backend != NULL) {
