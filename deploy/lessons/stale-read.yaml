@@ -4,6 +4,9 @@ lesson: 13
 title: Can a read be out of date?
 topology: lesson-three
 start_together: true
+# The question of a follower must take as long as the messages of libraft.
+link_latency: 10ms
+raft_latency: 0ms
 
 given:
   - {step: look_on, within: 50ms, text: the servers are connected}
@@ -41,13 +44,13 @@ when:
   - step: say
     text: >-
       A *linearizable read* is never stale. S2 asks the leader how far it has committed. S1 must first prove that it
-      still leads, with an empty entry.
+      still leads. One way, rehome's default, is to commit an empty entry.
   - {step: until, within: 1s, text: "S2 answers a linearizable read"}
 
   - step: say
     text: >-
-      A majority has stored that entry, and S2 has learnt that it is committed. Only now does it answer. That
-      is the price of a linearizable read.
+      A majority has stored that entry, and S2 has learnt that it is committed. Only now does it answer. The Raft
+      paper has a way without an entry, which the second part of this lesson shows.
   - {step: look_on, within: 60ms, text: time passes}
   - {step: cut, sides: "S1 / S2,S3"}
   - {step: break, target: S1, how: hang}

@@ -126,7 +126,7 @@ test("the lesson on reads marks the stale ones, and shows two leaders with their
       const rows = (tone) => page.locator(`.requests .${tone}`).allTextContents();
       await sees("step 3 of");
       await sees("Stale: it missed 21");
-      assert.deepEqual(await rows("fail"), ["Read 1001 (local) at S2: no forward, at once. Stale: it missed 21"]);
+      assert.deepEqual(await rows("fail"), ["Read 1001 (local) at S2: no forward. Stale: it missed 21"]);
       assert.equal(await page.locator(".machine", { hasText: "term" }).count(), 0);
 
       await page.goto(`${pathToFileURL(file).href}#run=stale-read&step=7`);
@@ -137,5 +137,27 @@ test("the lesson on reads marks the stale ones, and shows two leaders with their
       await page.keyboard.press("ArrowRight");
       await page.locator(".requests .inconclusive", { hasText: "refused" }).waitFor();
       assert.equal((await rows("fail")).length, 1);
+    });
+  }));
+
+test("the lesson on reads keeps its released steps, and its second part shows a read that adds no entry", () =>
+  withNewCourse(async (file) => {
+    const url = (run, step) => `${pathToFileURL(file).href}#run=${run}&step=${step}`;
+    await offline(url("stale-read", 5), async ({ page, sees }) => {
+      await sees("step 5 of 9");
+      await sees("The Raft paper has a way without an entry");
+
+      for (const [step, letters] of [
+        [2, ["read index?"]],
+        [3, ["still leader?", "still leader?"]],
+        [4, ["index 5"]],
+        [5, []],
+      ]) {
+        await page.goto(url("stale-read-index", step));
+        await page.locator(".stage[aria-busy=false]", { hasText: `(part 2)` }).getByText(`step ${step} of`).waitFor();
+        assert.deepEqual(await page.locator(".scene .letter text").allTextContents(), letters);
+        assert.equal(await page.locator(".shelves thead th").last().textContent(), "5");
+      }
+      await sees("Read 1001 (linearizable) at S2: 21, after 40 ms");
     });
   }));

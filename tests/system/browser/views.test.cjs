@@ -103,7 +103,7 @@ test("on real processes clicks alone give a stale and a refused read", { skip: p
     await row("pass", "Write 22 for 1001 at sub1: acknowledged");
 
     await strike("pub", "Local read");
-    await row("fail", /Read 1001 \(local\) at pub: 21, .* Stale: it missed 22/);
+    await row("fail", "Read 1001 (local) at pub: 21. Stale: it missed 22");
     await press("Linearizable read");
     await row("inconclusive", "Read 1001 (linearizable) at pub: refused");
   }),
