@@ -9,6 +9,8 @@
 #define REGISTER_AT " register at "
 #define CALLS_TO    "calls to "
 #define GO_TO       " go to "
+#define FORWARD_OF  "the forward of "
+#define IS_DELETED  " is deleted"
 
 bool entry_words_together(const struct msg_op_log_row *a, const struct msg_op_log_row *b)
 {
@@ -33,6 +35,25 @@ static void name_devices(const struct topology *t, const struct msg_op_log_row *
     if (named < n) {
         const size_t used = strlen(ret);
         snprintf(ret + used, DEVICES_LEN - used, " and %u more", n - named);
+    }
+}
+
+static void describe_forward(const struct msg_op_log_row *r, char ret[ENTRY_WORDS_LEN])
+{
+    if (r->text[0] == '\0') {
+        snprintf(ret, ENTRY_WORDS_LEN, FORWARD_OF "%s" IS_DELETED, r->number);
+    } else {
+        snprintf(ret, ENTRY_WORDS_LEN, CALLS_TO "%s" GO_TO "%s", r->number, r->text);
+    }
+}
+
+static void describe_setting(const struct msg_op_log_row *r, char ret[ENTRY_WORDS_LEN])
+{
+    const int name_length = (int)strcspn(r->text, "=");
+    if (strcmp(r->text + name_length, "=") == 0) {
+        snprintf(ret, ENTRY_WORDS_LEN, "configuration: %.*s" IS_DELETED, name_length, r->text);
+    } else {
+        snprintf(ret, ENTRY_WORDS_LEN, "configuration: %s", r->text);
     }
 }
 
@@ -73,11 +94,10 @@ void entry_words_describe(const struct topology *t, const struct msg_op_log_row 
         snprintf(ret, ENTRY_WORDS_LEN, "%s is considered dead", node);
         return;
     case COMMAND_FORWARD:
-        snprintf(ret, ENTRY_WORDS_LEN, CALLS_TO "%s" GO_TO "%s", r->number,
-                 r->text[0] != '\0' ? r->text : r->number);
+        describe_forward(r, ret);
         return;
     case COMMAND_CONFIG:
-        snprintf(ret, ENTRY_WORDS_LEN, "configuration: %s", r->text);
+        describe_setting(r, ret);
         return;
     case COMMAND_NONE:
     case COMMAND_COUNT:
@@ -101,6 +121,8 @@ struct entry_words_fields entry_words_read(const char *words)
     if (strncmp(words, CALLS_TO, strlen(CALLS_TO)) == 0) {
         const char *number = words + strlen(CALLS_TO);
         read_field(number + strcspn(number, " "), GO_TO, fields.forward, sizeof fields.forward);
+    } else if (strncmp(words, FORWARD_OF, strlen(FORWARD_OF)) == 0) {
+        snprintf(fields.forward, sizeof fields.forward, "off");
     } else {
         const char *after_count = words + strspn(words, "0123456789");
         read_field(after_count, REGISTER_AT, fields.node, sizeof fields.node);

@@ -162,7 +162,9 @@ static void need_up(const struct view *s, struct proc_id id)
 static int show_log(const struct view *s, const struct options *o)
 {
     const struct proc_id node = find_node(s, o->args[1]);
-    need_up(s, node);
+    if (s->past == NULL) {
+        need_up(s, node);
+    }
 
     struct device_id only = {0};
     if (device != NULL) {
@@ -374,9 +376,14 @@ static void check_options(const struct options *o)
         exit(outcome_error(OUTCOME_USAGE, "rehome raft log --device 1003",
                            "--device is about the log"));
     }
-    if (action != MEMBERS && action != TRACE && o->run != NULL) {
-        exit(outcome_error(OUTCOME_USAGE, "rehome events --run R --kind owner_changed",
-                           "a recorded run does not hold the log, only the resulting events"));
+    if (device != NULL && o->run != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome registrations DEVICE --run R",
+                           "a recorded log does not name all devices of an entry"));
+    }
+    if (action > MEMBERS && o->run != NULL) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome raft log --run R",
+                           "%s changes a cluster, and a recorded run can only be read",
+                           o->args[0]));
     }
     if (action != RECOVER && yes) {
         exit(outcome_error(OUTCOME_USAGE, "rehome raft recover sub1 --yes",

@@ -69,6 +69,16 @@ const char *target_in_full(const char *word, const struct topology *t)
     return found == 1 ? full : word;
 }
 
+bool target_is_role(const char *word)
+{
+    for (size_t i = 0; i < ROLES; i++) {
+        if (strcmp(word, roles[i]) == 0) {
+            return true;
+        }
+    }
+    return asks_backup(word);
+}
+
 int target_process(const char *word, const struct topology *t, struct proc_id *ret)
 {
     word = target_in_full(word, t);

@@ -27,6 +27,8 @@
  * a lesson's server that release 1.0 called `word`; else `word` itself. The functions below take a
  * name in any of these forms. */
 const char *target_in_full(const char *word, const struct topology *t);
+/* Whether the word is a role, and not a name. */
+bool target_is_role(const char *word);
 /* A process by name or role.
  * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if no process has that role now. */
 MUST_CHECK int target_find(const char *word, const struct topology *t,

@@ -7,7 +7,7 @@ rehome_library(query
         raft_log.c
         raft_show.c
         raft_trace.c
-        recorded_run.c
+        recorded_log.c recorded_run.c
         run_time.c
         story.c
         story_words.c

@@ -88,6 +88,18 @@ void cluster_view_close(struct view *s)
     recorded_run_close(&s->past);
 }
 
+static int find_node_by_role(const struct view *s, const char *role, struct proc_id *ret)
+{
+    const struct topology *t = &s->cluster.topology;
+    TRY(target_find(role, t, &s->cluster_status, ret));
+
+    if (topology_proc_of(t, *ret)->kind != PROC_NODE) {
+        return outcome_error(OUTCOME_USAGE, "rehome raft", "%s is %s, which is not a node", role,
+                             topology_name(t, *ret));
+    }
+    return OUTCOME_DONE;
+}
+
 int cluster_view_node(const struct view *s, const char *word_or_null, struct proc_id *ret)
 {
     const struct topology *t = &s->cluster.topology;
@@ -101,6 +113,10 @@ int cluster_view_node(const struct view *s, const char *word_or_null, struct pro
                                  "no node was up at that moment");
         }
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no node answers");
+    }
+
+    if (target_is_role(word_or_null)) {
+        return find_node_by_role(s, word_or_null, ret);
     }
 
     struct nearest near = nearest_to(target_in_full(word_or_null, t));

@@ -35,7 +35,7 @@ MUST_CHECK int cluster_view_open(const struct options_spec *spec, const struct o
                                  enum cluster_view_need need, struct view *ret);
 void cluster_view_close(struct view *s);
 
-/* A node by its name; NULL: the leader, else one that answers. */
+/* A node by its name or role; NULL: the leader, else one that answers. */
 MUST_CHECK int cluster_view_node(const struct view *s, const char *word_or_null,
                                  struct proc_id *ret);
 /* A device, or a placeholder with only the name `none` if it does not exist. */

@@ -73,6 +73,14 @@ static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_CLIENT_SENT] = "content",
                                                      [EVENT_CALL_VARIABLE] = "hash"};
 
+/* An index or a timeout in `epoch` is also given under this key. */
+static const char *const epoch_keys[EVENT_COUNT] = {
+    [EVENT_RAFT_LOG] = "compacted",          [EVENT_RAFT_MEMBERS] = "index",
+    [EVENT_WRITE_ANSWERED] = "index",        [EVENT_READ_ANSWERED] = "index",
+    [EVENT_LOCAL_READ_ANSWERED] = "index",   [EVENT_FORWARD_ANSWERED] = "index",
+    [EVENT_FORWARD_READ_ANSWERED] = "index", [EVENT_WRITE_DUE] = "timeout_ms",
+    [EVENT_READ_DUE] = "timeout_ms"};
+
 static const char *origin_text(unsigned origin)
 {
     static const char *const words[] = {"?", "dialled", "rang", "route_point"};
@@ -184,6 +192,10 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
         add_value(ret, size, t, namings[e->kind].value2, "value2", e->value2);
     }
 
+    if (e->epoch != 0 && epoch_words[e->kind] == NULL && epoch_keys[e->kind] != NULL) {
+        text_add(ret, size, " %s=%u", epoch_keys[e->kind], e->epoch);
+    }
+
     text_add(ret, size, "%s%s", e->text[0] != '\0' ? " " : "", e->text);
     for (size_t n = strlen(ret); n > 0 && ret[n - 1] == ' '; n--) {
         ret[n - 1] = '\0';
@@ -264,6 +276,7 @@ json_t *event_text_json(const struct topology *t, const struct event *e, const c
     json_t *object = json_loads(line, 0, NULL);
     set_value(object, t, namings[e->kind].value, e->value);
     set_value(object, t, namings[e->kind].value2, e->value2);
+    set_value(object, t, (struct naming){epoch_keys[e->kind], FORM_NUMBER}, e->epoch);
     return object;
 }
 
@@ -310,5 +323,10 @@ json_t *event_text_keys(enum event_kind kind)
 #undef COLUMN
 
     add_value_keys(keys, kind, younger, EVENT_COUNT);
+    for (enum event_kind k = EVENT_NONE; k < EVENT_COUNT; k++) {
+        if (kind == EVENT_NONE || k == kind) {
+            add_key_once(keys, (struct naming){epoch_keys[k], FORM_NUMBER});
+        }
+    }
     return keys;
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/query/label.h"
+#include "cluster/lab/query/recorded_log.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "node/base/minmax.h"
@@ -15,6 +16,7 @@ struct log {
     struct msg_op_log_row *rows;
     uint32_t n;
     const struct msg_op_log *page; /* the last reply, which has the indexes of the log */
+    bool recorded;                 /* the rows are those of recorded_log.h */
 };
 
 /* Request one page of a node's log. `*ret` is valid until the next request. */
@@ -64,6 +66,30 @@ static void read_log(const struct view *s, struct proc_id node, uint32_t tail_n,
     }
 }
 
+static void read_recorded(const struct view *s, struct proc_id node, uint32_t tail_n,
+                          struct log *ret)
+{
+    static struct msg_op_log marks;
+    ret->page = &marks;
+    ret->recorded = true;
+
+    if (!recorded_log_read(s, node, tail_n, &ret->rows, &ret->n, &marks)) {
+        exit(
+            outcome_error(OUTCOME_DATA, "rehome raft trace --run R",
+                          "up to that moment the run has no entry of %s; a drawn seed records none",
+                          topology_name(&s->cluster.topology, node)));
+    }
+}
+
+/* Of an entry of a recorded run. */
+static const char *recorded_words(const struct msg_op_log_row *r)
+{
+    if (r->entry == LOG_ENTRY_BARRIER) {
+        return ENTRY_WORDS_BARRIER;
+    }
+    return label_filled_or(r->text, "not recorded");
+}
+
 static const char *state_of(const struct log *log, uint64_t index)
 {
     if (index <= log->page->applied) {
@@ -100,6 +126,9 @@ static json_t *log_json(const struct topology *t, const struct log *log, struct 
                 state_of(log, r->index), "bytes", (int)r->bytes, "commands", commands);
             if (r->entry == LOG_ENTRY_MEMBERS) {
                 json_object_set_new(e, "members", json_text_of(r->text));
+            }
+            if (log->recorded) {
+                json_object_set_new(e, "what", json_text_of(recorded_words(r)));
             }
             json_array_append_new(entries, e);
         }
@@ -138,6 +167,8 @@ static void add_line(struct table *table, const struct topology *t, const struct
     if (r->of > 0) {
         entry_words_describe(t, r, n <= NAMES_MAX ? n : NAMES_MAX - 1, n, words);
         table_cell(table, "%s", words);
+    } else if (log->recorded) {
+        table_cell(table, "%s", recorded_words(r));
     } else if (!r->kept) {
         table_cell(table, "%u bytes, not in memory any more", r->bytes);
     } else {
@@ -203,14 +234,19 @@ void raft_log_show(const struct view *s, struct proc_id node, uint32_t tail,
 {
     const struct topology *t = &s->cluster.topology;
     struct log log = {0};
-    read_log(s, node, device_id_some(device) ? RAFT_LOG_TAIL_MAX : tail, &log);
+    if (s->past != NULL) {
+        read_recorded(s, node, tail, &log);
+    } else {
+        read_log(s, node, device_id_some(device) ? RAFT_LOG_TAIL_MAX : tail, &log);
+    }
+
     uint64_t unread = 0;
     if (device_id_some(device)) {
         unread = keep_device(t, device, tail, &log);
     }
 
     if (json) {
-        table_json(log_json(t, &log, node));
+        table_json(cluster_view_add_moment(s, log_json(t, &log, node)));
     } else {
         log_table(t, &log);
         print_extent(t, node, &log);

@@ -119,6 +119,20 @@ TEST(test_event_text__no_name_hides_another_key)
     EVENT_FAULT_COLUMNS(COUNT, COUNT)
 #undef COUNT
 
+    /* These also give their `epoch` by name. */
+    const enum event_kind indexed[] = {EVENT_RAFT_LOG,
+                                       EVENT_RAFT_MEMBERS,
+                                       EVENT_WRITE_ANSWERED,
+                                       EVENT_READ_ANSWERED,
+                                       EVENT_LOCAL_READ_ANSWERED,
+                                       EVENT_FORWARD_ANSWERED,
+                                       EVENT_FORWARD_READ_ANSWERED,
+                                       EVENT_WRITE_DUE,
+                                       EVENT_READ_DUE};
+    for (size_t i = 0; i < sizeof indexed / sizeof indexed[0]; i++) {
+        named[indexed[i]]++;
+    }
+
     for (enum event_kind kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
         assert_int_equal(keys_of(kind), keys_of(EVENT_LEASE_GOT) + named[kind]);
     }
