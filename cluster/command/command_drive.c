@@ -13,6 +13,7 @@
 #include "node/base/config.h"
 #include "node/base/design.h"
 #include "node/base/nearest.h"
+#include "node/base/raft_only.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -611,7 +612,9 @@ int command_forward(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     const char *number = o->args_n > 0 ? o->args[0] : NULL;
-    if (number != NULL && !device_id_some(topology_number(t, number))) {
+    if (number != NULL && raft_only(t)) {
+        check_number(number);
+    } else if (number != NULL && !device_id_some(topology_number(t, number))) {
         return no_such_number("number", number, t);
     }
 

@@ -1,4 +1,5 @@
 /* open: show the live page in a browser. If no cluster serves the page, this command does. */
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/command/command.h"
 #include "cluster/lab/host/address.h"
 #include "cluster/lab/host/backend.h"
@@ -50,7 +51,7 @@ const struct options_spec command_open_spec = {
     .examples = "rehome open\nrehome open latest\nrehome open --sim\nrehome open --sim --scenario "
                 "figure-8\nrehome open --listen 0.0.0.0:8080 --read-only",
     .lacks = OPTIONS_NO_WAIT,
-    .args_doc = "[RUN | --sim [TOPOLOGY]]",
+    .args_doc = "[RUN | --sim [TOPOLOGY|EXERCISE]]",
     .doc =
         "Open the live page in a browser ($BROWSER, or else xdg-open). A running cluster "
         "serves its own page. "
@@ -285,7 +286,13 @@ static int serve_classroom(const struct options *o, const struct cluster *c)
         seed_text != NULL ? options_number("--seed", seed_text, 0, UINT32_MAX) : 0;
     tick_catch_interrupts();
 
-    int code = classroom_open(&c->workdir, o->args[0], scenario, seed_text != NULL ? &seed : NULL,
+    const char *topology = o->args[0];
+    if (topology != NULL && scenario == NULL && scenario_file_is_one(topology)) {
+        scenario = topology;
+        topology = NULL;
+    }
+
+    int code = classroom_open(&c->workdir, topology, scenario, seed_text != NULL ? &seed : NULL,
                               &classroom);
     if (code == OUTCOME_DONE) {
         code = serve_in_foreground(o, c, classroom_simulator(classroom));

@@ -6,6 +6,7 @@
 #include "node/base/members.h"
 #include "node/base/memory.h"
 #include "node/base/plural.h"
+#include "node/base/raft_only.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -157,6 +158,9 @@ static void note_raft_votes(const struct notes *notes, const struct topology *t)
 {
     const uint32_t voters = t->raft.voters;
     const uint32_t nodes = members_count(design_kind(t, PROC_NODE));
+    if (raft_only(t)) {
+        return; /* an exercise studies such choices */
+    }
 
     /* The default is no mistake on a small site, even if the file spells it out. */
     if (voters > nodes && voters != MEMBERS_VOTERS_DEFAULT) {

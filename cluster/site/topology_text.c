@@ -206,7 +206,7 @@ static void write_phones(FILE *f, const struct topology *t, struct device_id fir
 
 static void write_groups(FILE *f, const struct topology *t)
 {
-    fputs("groups:\n", f);
+    begin_list(f, "groups", t->groups_n);
     for (uint32_t i = 0; i < t->groups_n; i++) {
         topology_text_group(f, t, &t->groups[i]);
     }

@@ -203,8 +203,27 @@ static void check_member(struct check *c, uint32_t g, uint32_t m)
     }
 }
 
+/* Whether the file has more than the servers of Raft. */
+static bool has_telephony(const struct raw_topology *raw)
+{
+    for (uint32_t i = 0; i < raw->nodes_count; i++) {
+        if (raw->nodes[i].services_count > 0) {
+            return true;
+        }
+    }
+
+    const uint32_t others = raw->fleets_count + raw->controllers_count + raw->phones_count +
+                            raw->gateways_count + raw->dialled_count + raw->branches_count;
+    return others > 0 || raw->devices != NULL;
+}
+
 static void check_groups(struct check *c)
 {
+    if (c->raw->groups_count == 0 && has_telephony(c->raw)) {
+        COMPLAIN(c, AT(c, "groups"), "add `groups: [{name: home, members: [NODE]}]`",
+                 "the file has no 'groups'");
+    }
+
     for (uint32_t i = 0; i < c->raw->groups_count; i++) {
         for (uint32_t k = 0; k < i; k++) {
             if (strcmp(c->raw->groups[i].name, c->raw->groups[k].name) == 0) {

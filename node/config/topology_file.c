@@ -404,7 +404,14 @@ enum err topology_file_parse(const char *path, const char *text, FILE *complaint
                              struct topology *ret)
 {
     const struct topology_change no_change = {.name = NULL};
+    return topology_file_prepare_text(path, text, &no_change, complaints, ret);
+}
+
+enum err topology_file_prepare_text(const char *path, const char *text,
+                                    const struct topology_change *change, FILE *complaints,
+                                    struct topology *ret)
+{
     struct yaml_file f;
     enum err err = yaml_file_open_text(&f, path, text, complaints);
-    return read_and_close(&f, err, &no_change, ret, NULL, NULL);
+    return read_and_close(&f, err, change, ret, NULL, NULL);
 }

@@ -57,5 +57,9 @@ MUST_CHECK enum err topology_file_parse(const char *path, const char *text, FILE
 MUST_CHECK enum err topology_file_prepare(const char *path, const struct topology_change *change,
                                           FILE *complaints, struct topology *ret, char **ret_text,
                                           size_t *ret_length);
+/* The same for a text, as in topology_file_parse. */
+MUST_CHECK enum err topology_file_prepare_text(const char *path, const char *text,
+                                               const struct topology_change *change,
+                                               FILE *complaints, struct topology *ret);
 
 #endif

@@ -213,7 +213,7 @@ static const cyaml_schema_field_t monitors_fields[] = {
     UINT("route_points_per_s", raw_monitors, route_points_per_s, MAYBE),
     UINT("phones_per_s", raw_monitors, phones_per_s, MAYBE), CYAML_FIELD_END};
 
-static const cyaml_schema_field_t raft_fields[] = {
+const cyaml_schema_field_t topology_raw_raft_fields[] = {
     TEXT("election_timeout", raw_raft, election_timeout, 0, RAW_WORD_LEN - 1),
     TEXT("election_spread", raw_raft, election_spread, 0, RAW_WORD_LEN - 1),
     TEXT("heartbeat", raw_raft, heartbeat, 0, RAW_WORD_LEN - 1),
@@ -276,7 +276,7 @@ static const cyaml_schema_field_t topology_fields[] = {
     SEQUENCE(admin_servers, MAYLIST, fleet_schema, 0, ADMINS_MAX),
     SEQUENCE(fleets, MAYLIST, fleet_schema, 0, FLEETS_MAX),
     SEQUENCE(recorders, MAYLIST, proc_schema, 0, 1),
-    SEQUENCE(groups, LIST, group_schema, 1, GROUPS_MAX),
+    SEQUENCE(groups, MAYLIST, group_schema, 0, GROUPS_MAX),
     SEQUENCE(phones, MAYLIST, phones_schema, 0, PHONES_MAX),
     SEQUENCE(gateways, MAYLIST, gateway_schema, 0, GATEWAYS_MAX),
     SEQUENCE(skills, MAYLIST, skill_schema, 0, SKILLS_MAX),
@@ -293,7 +293,7 @@ static const cyaml_schema_field_t topology_fields[] = {
     CYAML_FIELD_MAPPING_PTR("srnd_timers", CYAML_FLAG_POINTER | MAYBE, struct raw_topology,
                             srnd_timers, timers_fields),
     CYAML_FIELD_MAPPING_PTR("raft", CYAML_FLAG_POINTER | MAYBE, struct raw_topology, raft,
-                            raft_fields),
+                            topology_raw_raft_fields),
     CYAML_FIELD_MAPPING_PTR("cti_server", CYAML_FLAG_POINTER | MAYBE, struct raw_topology,
                             cti_server, cti_server_fields),
     GUESSED(raw_topology, site),

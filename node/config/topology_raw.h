@@ -237,6 +237,8 @@ struct raw_topology {
 extern const cyaml_schema_value_t topology_raw_schema;
 /* The words of `raft.reads`. */
 extern const cyaml_strval_t topology_raw_reads[2];
+/* The fields of its key `raft`. */
+extern const cyaml_schema_field_t topology_raw_raft_fields[];
 
 /* Extract "192.168.56" from "192.168.56.0/24". Returns false for any other form of network. */
 bool topology_raw_network(const char *text, char ret_block[BLOCK_LEN]);

@@ -8,6 +8,7 @@
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_rejoin.h"
+#include "proto/time_out.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -567,11 +568,14 @@ static void change_membership(struct node *n, struct proc_id peer, const struct 
     done(n, peer, c->id, reason, replica_members_committed(&n->member.replica), why);
 }
 
-/* `with_leader`: not now, but when the leader's connection closes. A voter campaigns then anyway,
- * so it only has to insist. */
-static void time_out(struct node *n, struct proc_id peer, uint64_t id, bool with_leader)
+/* When the leader's connection closes a voter campaigns anyway, so it only has to insist. */
+static void time_out(struct node *n, struct proc_id peer, uint64_t id, enum time_out manner)
 {
-    if (with_leader) {
+    if (manner == TIME_OUT_UNOPPOSED) {
+        replica_ask_unopposed(&n->member.replica);
+    }
+
+    if (manner == TIME_OUT_WITH_LEADER) {
         replica_insist(&n->member.replica);
         done(n, peer, id, REASON_NONE, 0, "");
     } else if (replica_time_out(&n->member.replica) == ERR_OK) {
@@ -615,7 +619,7 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
         done(n, peer, c->id, REASON_NONE, replica_applied(&n->member.replica), "");
         return;
     case OP_VERB_TIME_OUT:
-        time_out(n, peer, c->id, c->value != 0);
+        time_out(n, peer, c->id, (enum time_out)c->value);
         return;
     case OP_VERB_SERVICE_STOP:
     case OP_VERB_SERVICE_CRASH:

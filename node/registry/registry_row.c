@@ -1,5 +1,6 @@
 #include "node/registry/registry_row.h"
 
+#include "node/base/raft_only.h"
 #include "node/base/valid.h"
 #include "node/base/workload_key.h"
 
@@ -213,7 +214,7 @@ enum reason registry_row_text(struct registry *r, struct proc_id origin,
 
     ASSERT(c->kind == COMMAND_FORWARD);
     struct device_id device = topology_number(r->topology, c->number);
-    if (!device_id_some(device) && !workload_key_is_forward(c->number)) {
+    if (!device_id_some(device) && !workload_key_is_forward(c->number) && !raft_only(r->topology)) {
         return REASON_UNKNOWN_NUMBER;
     }
     if (strlen(c->text) >= NUMBER_LEN) {

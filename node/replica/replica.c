@@ -400,6 +400,11 @@ void replica_insist(struct replica *r)
     r->insists_in = replica_term(r);
 }
 
+void replica_ask_unopposed(struct replica *r)
+{
+    r->unopposed_until = r->config.io->time(r->config.io) + r->raft.election_timeout;
+}
+
 enum err replica_time_out(struct replica *r)
 {
     if (!r->running || raft_state(&r->raft) == RAFT_LEADER ||

@@ -165,6 +165,7 @@ struct replica {
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
     struct duration round_trip;         /* added to the pause between those campaigns */
     uint64_t insists_in;                /* the term in which it gives way to nobody */
+    uint64_t unopposed_until;           /* on libraft's clock; see replica_ask_unopposed */
     uint64_t contradicted_in;           /* the last term in which a leader had another log */
     bool gave_way;                      /* to another candidate: its own pre-vote is void */
     struct instant timeout_at; /* when the election timer expires, if before the next tick */
@@ -225,6 +226,10 @@ void replica_insist(struct replica *r);
 /* Make the election timer expire now. The node insists on that campaign.
  * Errors   ERR_STATE: this node leads or has no vote, so it has no such timer */
 MUST_CHECK enum err replica_time_out(struct replica *r);
+
+/* For one election timeout, ask for votes as after a handover: no voter may refuse because it has
+ * just heard a leader. */
+void replica_ask_unopposed(struct replica *r);
 
 /* Take a snapshot with the next tick, unless the last one holds all that is applied. */
 void replica_compact(struct replica *r);

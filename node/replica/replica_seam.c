@@ -384,6 +384,7 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
 
     if (message->type == RAFT_REQUEST_VOTE) {
         r->gave_way = false;
+        fixed.request_vote.disrupt_leader |= io->time(io) < r->unopposed_until;
     } else if (message->type == RAFT_REQUEST_VOTE_RESULT && r->receiving != NULL &&
                message->request_vote_result.vote_granted) {
         give_way(r, &r->receiving->request_vote);

@@ -174,6 +174,17 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
 }
 
 # bats test_tags=computes
+@test "an exercise opens in the classroom, and is saved with what was done to it" {
+    serve --sim tests/sim/exercises/figure-7.yaml
+    orders 200 act '{"after_us": 300000, "action": {"step": "write", "target": "b"}}'
+    orders 200 save '{}'
+    jq_true '.verdict == "pass" and (.ending.raft[0].rows[0].text | startswith("f loses"))' "$body"
+
+    grep -q 'step: write' "$REHOME_HOME/runs/latest/scenario.yaml"
+    [ "$("$REHOME" sim --scenario "$REHOME_HOME/runs/latest/scenario.yaml" --json --quiet | jq .digest)" = "$(jq .digest "$body")" ]
+}
+
+# bats test_tags=computes
 @test "mistakes in the options and in a file of actions are named" {
     run -64 "$REHOME" open --scenario figure-8
     [[ "$output" == *"needs --sim"* ]]

@@ -213,7 +213,19 @@ class ScenarioDraw(SiteDraw):
             newer |= self.optional(0.2, read_at=self.one_of(["leader", "follower"]))
         return fields | self.since((1, 4, 0), newer)
 
+    def exercise(self) -> Fields:
+        servers = [f"S{n + 1}" for n in range(self.within(1, 7))]
+        steps = [{"step": "write", "target": self.one_of(servers), "value": str(n)} for n in range(self.within(1, 3))]
+        steps += [{"step": self.one_of(["time_out", "break"]), "target": self.one_of(servers)}]
+        steps += [{"step": "read", "target": self.one_of(servers), "read": self.one_of(["local", "linearizable"])}]
+
+        raft = self.optional(0.5, pre_vote=True, fast_failover=True, reads="index")
+        return {"servers": len(servers), **({"raft": raft} if raft else {}), "when": steps}
+
     def draw(self) -> dict[str, Fields]:
+        if self.version >= (1, 5, 0) and self.chance(0.1):
+            return {"mine.yaml": self.exercise()}
+
         self.scenario |= self.options()
         self.scenario |= self.faults() if self.chance(0.2 if self.studies_raft else 0.5) else self.phases()
         return {**self.files, "mine.yaml": self.scenario}

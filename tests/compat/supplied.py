@@ -44,6 +44,7 @@ NOT_ADDED = {
     "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
     "raft_bug",  # it is meant to fail
     "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
+    "servers", "raft",  # they replace the topology, and its phones; draw_scenario.py draws such files
 }
 
 

@@ -2,7 +2,7 @@
 
 A piece is a fence of the kind `yaml` or `text`, or code in a sentence, that has an entry such as `{step: …}`, `{at: …, fault: …}` or
 `{id: …, judge: …}`. What it lacks of a whole file is added. With SEEDS `real`, each runs once on real processes, but for
-lessons. A piece that names its `seed` is always simulated with that one.
+lessons and given logs. A piece that names its `seed` is always simulated with that one.
 
 Exit 0: all pass; 1: some do not, each with page and line; 2: the pages show none."""
 import os
@@ -48,7 +48,7 @@ def complete(piece: str, root: str) -> str:
         piece = f"{LIST_OF[re.findall(ENTRY, piece)[0]]}:\n{piece}"
     if not has(piece, *PLAYS):
         piece += "faults: [{at: 0s, for: 5s, fault: crash, target: \"phones:callmanager\"}]\n"
-    if has(piece, "name"):
+    if has(piece, "name", "servers", "logs"):
         return piece
 
     site = next((command for target, command in SITES.items() if re.search(rf"\b{target}\b", piece)), SMALL)
@@ -61,7 +61,7 @@ def complete(piece: str, root: str) -> str:
 def play(root: str, seeds: str, piece: str) -> str | None:
     """What the run printed, unless it passed."""
     Path(root, "piece.yaml").write_text(complete(piece, root), encoding="utf-8")
-    if has(piece, "seed") or (seeds == "real" and has(piece, "lesson")):
+    if has(piece, "seed") or (seeds == "real" and has(piece, "lesson", "logs")):
         command = ["scenario", "run", "./piece.yaml", "--backend", "sim"]
     elif seeds == "real":
         command = ["scenario", "run", "./piece.yaml"]

@@ -13,6 +13,7 @@ rehome_library(runner
         scenario_live.c
         scenario_order.c
         scenario_overtime.c
+        scenario_pace.c
         scenario_phases.c
         scenario_request.c
         scenario_run.c

@@ -4,6 +4,8 @@
 #include "cluster/lab/breaking/target.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
+#include "proto/time_out.h"
 
 #include <string.h>
 
@@ -92,6 +94,11 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
         f->cut.net = step->net;
         f->cut.reject = step->reject;
         f->cut.one_way = step->one_way;
+        if (step->text[0] == '\0' && raft_only(t)) {
+            snprintf(st->detail, sizeof st->detail, "%.*s", (int)sizeof st->detail - 1,
+                     step->sides);
+        }
+
         TRY(cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to));
         return cut_parts_separate(&f->cut, step->sides, t);
     }
@@ -129,20 +136,23 @@ void scenario_break_allow_split(struct scenario_step_state *st)
         return;
     }
 
-    const struct msg order = {.kind = MSG_OP_COMMAND,
-                              .op_command = {.verb = OP_VERB_TIME_OUT, .value = 1}};
+    const struct msg order = {
+        .kind = MSG_OP_COMMAND,
+        .op_command = {.verb = OP_VERB_TIME_OUT, .value = TIME_OUT_WITH_LEADER}};
     PROC_SET_EACH (node, design_kind(&st->cluster->topology, PROC_NODE)) {
         (void)operator_ask_one(st->client, node, &order, ORDER_MS); /* it may be down */
     }
 }
 
-/* Inject a resolved fault. The first fault on real processes starts the narration. */
+/* Inject a resolved fault. The first fault on real processes starts the narration, which the ending
+ * of an exercise makes needless. */
 static int make(struct scenario_step_state *st, struct scenario_fault *f)
 {
     int64_t t0_us = 0;
     scenario_break_allow_split(st);
     int code = st->ops->make(st->ops->context, f, &t0_us);
-    if (code == OUTCOME_DONE && st->ops->writes_events && st->narrate == NULL) {
+    const bool is_told = st->ops->writes_events && !raft_only(&st->cluster->topology);
+    if (code == OUTCOME_DONE && is_told && st->narrate == NULL) {
         st->narrate = narrate_new(st->cluster, t0_us, st->quiet);
     }
     return code;

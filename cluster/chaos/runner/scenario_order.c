@@ -1,15 +1,21 @@
 #include "cluster/chaos/runner/scenario_order.h"
 
+#include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/chaos/runner/scenario_request.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
+
+#include <stdlib.h>
 
 #define PHONES_TRIED 64
+#define LEAD_MS      5000 /* longer than four elections */
 
 /* -- Orders to one process. -- */
 
@@ -127,10 +133,38 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
     if (step->step == SCENARIO_READ) {
         return scenario_request_read(st, step, node);
     }
+    if (step->step == SCENARIO_TIME_OUT && raft_only(t)) {
+        return scenario_pace_time_out(st, node);
+    }
 
     const enum op_verb verb = step->step == SCENARIO_TIME_OUT ? OP_VERB_TIME_OUT : OP_VERB_SNAPSHOT;
     return scenario_request_send(st, node,
                                  &(struct msg){.kind = MSG_OP_COMMAND, .op_command.verb = verb});
+}
+
+int scenario_order_lead(struct scenario_step_state *st, const struct scenario_step *step,
+                        int64_t until_us)
+{
+    if (raft_only(&st->cluster->topology)) {
+        return scenario_pace_lead(st, step, until_us);
+    }
+
+    struct msg *m = memory_new(1, sizeof *m);
+    scenario_step_survey(st);
+    m->kind = MSG_OP_TRANSFER;
+
+    int code =
+        target_find(step->target, &st->cluster->topology, st->cluster_status, &m->op_transfer.to);
+    if (code == OUTCOME_DONE && !proc_id_some(st->cluster_status->leader)) {
+        code =
+            outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader at the moment");
+    }
+    if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->cluster_status->leader)) {
+        code = operator_order(st->client, st->cluster_status->leader, m, LEAD_MS, NULL);
+    }
+
+    free(m);
+    return code;
 }
 
 /* -- Messages in flight. -- */

@@ -8,5 +8,8 @@
 /* In a simulation this takes no time. Prints why it cannot be done. */
 MUST_CHECK int scenario_order_give(struct scenario_step_state *state,
                                    const struct scenario_step *step);
+/* The step `lead`. Outcomes as scenario_step_run. */
+MUST_CHECK int scenario_order_lead(struct scenario_step_state *st, const struct scenario_step *step,
+                                   int64_t until_us);
 
 #endif

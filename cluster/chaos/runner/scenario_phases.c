@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/fault_aim.h"
 #include "cluster/chaos/runner/scenario_break.h"
+#include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/all_nodes.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
@@ -10,6 +11,7 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/recording/json_text.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_only.h"
 #include "node/config/topology_file.h"
 
 #include <stdio.h>
@@ -67,6 +69,10 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
+    if (raft_only(&p->state.cluster->topology)) {
+        scenario_pace_await(&p->state, step);
+    }
+
     outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
     outcome_capture(NULL, 0);
@@ -314,6 +320,13 @@ json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or
         json_object_set_new(steps, "put_off", put_off);
     }
 
+    if (st->unheard != NULL) {
+        json_object_set(steps, "unheard", st->unheard);
+    }
+    if (st->scenario->breaks_nothing) {
+        json_object_set_new(steps, "breaks_nothing", json_true());
+    }
+
     json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency));
     json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter));
     return steps;
@@ -347,6 +360,8 @@ void scenario_phases_free(struct scenario_phases *p)
 {
     json_decref(p->failed);
     p->failed = NULL;
+    json_decref(p->state.unheard);
+    p->state.unheard = NULL;
     free(p->state.played);
     p->state.played = NULL;
     all_nodes_free(&p->expanded);

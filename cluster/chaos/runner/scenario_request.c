@@ -1,6 +1,8 @@
 #include "cluster/chaos/runner/scenario_request.h"
 
+#include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/slowdown.h"
+#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -28,6 +30,31 @@ int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
         st->mark = SCENARIO_STEP_SENT;
     }
     return OUTCOME_DONE;
+}
+
+/* A node logs the requests that it gets. An exercise also tells those that went to a node that is
+ * down or hangs, so they are kept with the steps. Returns whether the node is down. */
+static bool note_unheard(struct scenario_step_state *st, struct proc_id node,
+                         const struct msg_op_command *c)
+{
+    const struct topology *t = &st->cluster->topology;
+    const enum cluster_status_state state = st->cluster_status->procs[node.v - 1].state;
+    if (!raft_only(t) || state == CLUSTER_STATUS_UP) {
+        return false;
+    }
+
+    if (st->unheard == NULL) {
+        st->unheard = json_array();
+    }
+
+    const bool is_down = state == CLUSTER_STATUS_DOWN;
+    json_array_append_new(st->unheard,
+                          json_pack("{s:I, s:s, s:b, s:b, s:o, s:o, s:b}", "at_us",
+                                    (json_int_t)st->ops->now_us(st->ops->context), "node",
+                                    topology_name(t, node), "writes", c->verb == OP_VERB_FORWARD,
+                                    "local", c->local, "number", json_text_of(c->number), "value",
+                                    json_text_of(c->to), "down", is_down));
+    return is_down;
 }
 
 /* The answer in the words of the field `value`, or else "no answer". */
@@ -60,6 +87,13 @@ static const char *ask(struct scenario_step_state *st, const struct scenario_ste
 static void choose_forward(struct scenario_step_state *st, struct msg_op_command *c)
 {
     const struct topology *t = &st->cluster->topology;
+    if (t->phones_n == 0) {
+        snprintf(c->number, sizeof c->number, "%s",
+                 st->written[0] != '\0' ? st->written : scenario_write_number(t));
+        snprintf(c->to, sizeof c->to, "%u", OUTSIDE_NUMBER + ++st->writes);
+        return;
+    }
+
     const struct device_id phone = {t->phones_n - st->writes++ % NUMBERS_REUSED % t->phones_n};
     const struct device_id to = {1};
 
@@ -80,7 +114,15 @@ static const char *number_of(const struct scenario_step_state *st, const struct 
     if (st->written[0] != '\0') {
         return st->written;
     }
-    return topology_device_number(t, (struct device_id){t->phones_n});
+    return scenario_write_number(t);
+}
+
+bool scenario_request_is_local(const struct scenario_step_state *st,
+                               const struct scenario_step *step)
+{
+    const enum scenario_read kind =
+        step->read != SCENARIO_READ_NONE ? step->read : st->scenario->read;
+    return step->step == SCENARIO_READ && kind == SCENARIO_READ_LOCAL;
 }
 
 int scenario_request_write(struct scenario_step_state *st, const struct scenario_step *step,
@@ -97,6 +139,12 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
     }
     memcpy(st->written, c->number, sizeof st->written);
 
+    if (note_unheard(st, node, c)) {
+        snprintf(st->detail, sizeof st->detail, "%s is down",
+                 topology_name(&st->cluster->topology, node));
+        st->mark = SCENARIO_STEP_WARN;
+        return OUTCOME_DONE;
+    }
     if (step->value[0] == '\0' || is_watched(st, step)) {
         return scenario_request_send(st, node, &order);
     }
@@ -115,18 +163,18 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
 int scenario_request_read(struct scenario_step_state *st, const struct scenario_step *step,
                           struct proc_id node)
 {
-    const enum scenario_read kind =
-        step->read != SCENARIO_READ_NONE ? step->read : st->scenario->read;
+    const bool local = scenario_request_is_local(st, step);
     struct msg order = {.kind = MSG_OP_COMMAND,
-                        .op_command = {.verb = OP_VERB_READ, .local = kind == SCENARIO_READ_LOCAL}};
+                        .op_command = {.verb = OP_VERB_READ, .local = local}};
     snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
 
-    if (step->value[0] == '\0' && is_watched(st, step)) {
+    const bool is_down = note_unheard(st, node, &order.op_command);
+    if (step->value[0] == '\0' && is_watched(st, step) && !is_down) {
         return scenario_request_send(st, node, &order);
     }
 
-    enum reason reason = REASON_NONE;
-    const char *found = ask(st, step, node, &order, &reason);
+    enum reason reason = REASON_TIMEOUT;
+    const char *found = is_down ? REFUSED : ask(st, step, node, &order, &reason);
     const char *name = topology_name(&st->cluster->topology, node);
     if (step->value[0] != '\0' && strcmp(found, step->value) != 0) {
         snprintf(st->why, sizeof st->why, "the read of %s at %s gave `%.24s`, and not `%s`",

@@ -5,6 +5,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/process_logs.h"
 #include "cluster/judge/recording/json_text.h"
@@ -144,15 +145,25 @@ static int start_here(struct run *r)
     return code;
 }
 
-/* Processes need a topology file, so the scenario's `site` becomes one in the folder of the run. */
-static int write_site(struct run *r)
+static void put_site(FILE *out, const struct scenario_site *site)
 {
     struct topology *t = memory_new(1, sizeof *t);
-    struct out_file file;
-    scenario_topology(&r->options->scenario->site, NULL, t);
-    topology_text_write(out_file_begin(&file), t);
+    scenario_topology(site, NULL, t);
+    topology_text_write(out, t);
     topology_deinit(t);
     free(t);
+}
+
+/* Processes need a topology file, so the scenario's own cluster becomes one in the run's folder. */
+static int write_site(struct run *r)
+{
+    const struct scenario *s = r->options->scenario;
+    struct out_file file;
+    if (scenario_is_exercise(s)) {
+        scenario_servers_write(out_file_begin(&file), s);
+    } else {
+        put_site(out_file_begin(&file), &s->site);
+    }
 
     snprintf(r->site_file, sizeof r->site_file, "%s/site.yaml", r->folder);
     return out_file_end(&file, r->site_file);
@@ -183,7 +194,7 @@ static int start(struct run *r)
 
     if (o->topology != NULL) {
         TRY(scenario_suits_file(o->scenario, o->topology));
-    } else if (scenario_has_site(o->scenario)) {
+    } else if (scenario_has_site(o->scenario) || scenario_is_exercise(o->scenario)) {
         TRY(write_site(r));
     }
 

@@ -6,6 +6,7 @@
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/sim_run.h"
 #include "cluster/judge/recording/json_text.h"
@@ -27,11 +28,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SURVEY_MS 500
-#define STEP_MS   1  /* virtual time advances in such steps while a query waits for answers */
-#define DELAY_MIN 60 /* network delay, in microseconds */
-#define DELAY_MAX 300
-#define BEGIN_MS  1
+#define SURVEY_MS  500
+#define STEP_MS    1  /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN  60 /* network delay, in microseconds */
+#define DELAY_MAX  300
+#define BEGIN_MS   1
+#define CONNECT_MS 5 /* by then, servers that start together are connected */
 
 struct scenario_sim {
     const struct scenario_sim_options *options;
@@ -291,6 +293,11 @@ static int load(struct scenario_sim *s)
                                      .fickle_percent = scenario_fickle(o->scenario),
                                      .partition = o->scenario->partition,
                                      .witness = scenario_needs_witness(o->scenario)};
+    if (o->topology == NULL && scenario_is_exercise(o->scenario)) {
+        const enum err err = scenario_servers_topology(o->scenario, &change, &s->cluster.topology);
+        return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+    }
+
     const char *name = o->topology != NULL ? o->topology : o->scenario->topology;
     TRY(cluster_run_topology(name, path, sizeof path));
     if (topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {
@@ -493,6 +500,9 @@ static int play_steps(struct scenario_sim *s)
     if (!scenario->exact) {
         pass_ms(s, BEGIN_MS);
     }
+    if (scenario->given_count == 0 || scenario_is_exercise(scenario)) {
+        pass_ms(s, CONNECT_MS);
+    }
 
     int code = scenario_phases_run(&s->phases, scenario, s->options->trigger);
     if (code == OUTCOME_INTERRUPTED && !tick_interrupted()) {
@@ -525,15 +535,28 @@ static struct sim_raft_options raft_options(const struct scenario *s)
                                          s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
 }
 
+/* A member without a log of its own is in the highest term too, or that term could be won again. */
 static void preset_logs(struct scenario_sim *s)
 {
+    static const uint32_t first_entry = 1;
     const struct scenario *scenario = s->options->scenario;
+    const struct topology *t = &s->cluster.topology;
+    const struct members members = members_first(t);
+    const uint32_t term = scenario_logs_term(scenario);
+    if (scenario->logs_count == 0) {
+        return;
+    }
+
+    PROC_SET_EACH (node, members.voters | members.standbys) {
+        sim_disk_preset(sim_proc_disk(sim_world_proc(s->world, node)), &first_entry, 1, term);
+    }
+
     for (uint32_t i = 0; i < scenario->logs_count; i++) {
         const struct scenario_log *log = &scenario->logs[i];
-        const struct proc_id node = topology_proc_named(&s->cluster.topology, log->node);
-        if (proc_set_has(design_kind(&s->cluster.topology, PROC_NODE), node)) {
+        const struct proc_id node = topology_proc_named(t, log->node);
+        if (proc_set_has(design_kind(t, PROC_NODE), node)) {
             sim_disk_preset(sim_proc_disk(sim_world_proc(s->world, node)), log->terms,
-                            log->terms_count, scenario_logs_term(scenario));
+                            log->terms_count, term);
         }
     }
 }

@@ -4,8 +4,8 @@
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_order.h"
 #include "cluster/chaos/runner/scenario_overtime.h"
+#include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/chaos/runner/scenario_write.h"
-#include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
 #include "cluster/terminal/memory_text.h"
@@ -15,6 +15,7 @@
 #include "node/base/number.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/base/raft_timers.h"
 #include "node/base/rand.h"
 
@@ -24,7 +25,6 @@
 #include <string.h>
 
 #define POLL_MS    50   /* each poll queries every process, so do not poll more often */
-#define LEAD_MS    5000 /* longer than four elections */
 #define SETTLED_MS 1500 /* longer than a node waits before it logs its state hash */
 /* PHONES_HOME waits an extra 1/20 of its time, for a phone that hung up just at the deadline. The
  * checks judge whether an idle phone was late. */
@@ -426,9 +426,7 @@ static bool log_is_ready(struct scenario_step_state *st, const struct scenario_s
            missing(st, "a node has no snapshot yet");
 }
 
-/* Query all processes. An unplugged node still answers the operator, but the cluster cannot reach
- * it, so it is marked as lost. */
-static void survey(struct scenario_step_state *st)
+void scenario_step_survey(struct scenario_step_state *st)
 {
     st->ops->survey(st->ops->context, st->cluster_status);
     for (uint32_t i = 0; i < st->faults_n; i++) {
@@ -520,26 +518,6 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     UNREACHABLE("orders are done before");
 }
 
-static int transfer_leadership(struct scenario_step_state *st, const struct scenario_step *step)
-{
-    struct msg *m = memory_new(1, sizeof *m);
-    survey(st);
-    m->kind = MSG_OP_TRANSFER;
-
-    int code =
-        target_find(step->target, &st->cluster->topology, st->cluster_status, &m->op_transfer.to);
-    if (code == OUTCOME_DONE && !proc_id_some(st->cluster_status->leader)) {
-        code =
-            outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader at the moment");
-    }
-    if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->cluster_status->leader)) {
-        code = operator_order(st->client, st->cluster_status->leader, m, LEAD_MS, NULL);
-    }
-
-    free(m);
-    return code;
-}
-
 /* Whether a fault should wait, at most for its step's time, until a call is being set up. Only the
  * first fault does, and only if the site has agent calls. */
 static bool in_traffic(const struct scenario_step_state *st)
@@ -624,7 +602,7 @@ static int wait_for(struct scenario_step_state *st, const struct scenario_step *
                     struct duration within, int64_t until)
 {
     for (;;) {
-        survey(st);
+        scenario_step_survey(st);
         bool holds = condition_holds(st, step);
 
         /* The narration can take seconds, and an old survey is no reason to give up. */
@@ -738,7 +716,7 @@ void scenario_step_wait_end(struct scenario_step_state *st)
 int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step)
 {
     if (st->forward.unknown) {
-        survey(st);
+        scenario_step_survey(st);
         scenario_write_find(st->client, st->cluster_status, &st->forward);
     }
 
@@ -786,8 +764,11 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     if (scenario_is_caption(step)) {
         return say(st, step);
     }
+    if (step->step == SCENARIO_SETTLED && raft_only(&st->cluster->topology)) {
+        return scenario_pace_settle(st, until);
+    }
     if (step->step == SCENARIO_LEAD) {
-        return transfer_leadership(st, step);
+        return scenario_order_lead(st, step, until);
     }
     if (step->step == SCENARIO_TRAFFIC_OFF) {
         st->traffic_off = true;

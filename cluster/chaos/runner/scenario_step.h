@@ -100,7 +100,12 @@ struct scenario_step_state {
     struct scenario_step_wait wait;
     struct scenario_forward forward;
     struct scenario_lesson lesson;
-    bool here; /* the cluster is the user's, and may have had orders by hand */
+    json_t *unheard; /* of an exercise: its requests to nodes that did not run; NULL: none */
+    /* For scenario_pace.h. */
+    struct scenario_step previous;
+    bool has_previous;
+    bool past_opening; /* a step other than `time_out` was played */
+    bool here;         /* the cluster is the user's, and may have had orders by hand */
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
     enum scenario_step_mark mark;
@@ -119,6 +124,9 @@ struct duration scenario_step_within(const struct scenario_step *step, const str
  * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
 MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
                                  const struct scenario_step *step);
+/* Query all processes. An unplugged node still answers the operator, but the cluster cannot reach
+ * it, so it is marked as lost. */
+void scenario_step_survey(struct scenario_step_state *st);
 /* A step is one wait, unless it begins others, as for each order of a list of faults. Once a wait
  * has ended, both functions leave it alone until the next step. */
 void scenario_step_wait_begin(struct scenario_step_state *st);

@@ -117,7 +117,11 @@ void scenario_workload_lead_in(struct scenario_step_state *st)
 {
     if (has_workload(st) && !scenario_file_is_random(st->scenario)) {
         scenario_workload_begin(st);
-        st->ops->pass_ms(st->ops->context, WORKLOAD_LEAD_IN_MS);
+
+        /* Without a phase `given`, the first step must come before any election. */
+        if (st->scenario->given_count > 0) {
+            st->ops->pass_ms(st->ops->context, WORKLOAD_LEAD_IN_MS);
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/scenario_write.h"
 
 #include "cluster/terminal/memory_text.h"
+#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,6 +9,11 @@
 #define ORDER_MS 3000
 #define IN_A_ROW 100               /* writes between two surveys of the cluster */
 #define CONFIG   "note.rehearsal=" /* a deletion, so that no run can leave a setting behind */
+
+const char *scenario_write_number(const struct topology *t)
+{
+    return raft_only(t) ? "1001" : topology_device_number(t, (struct device_id){t->phones_n});
+}
 
 /* Build a trial write, which changes nothing for calls. */
 static void fill(struct msg *m, const struct topology *t, const struct scenario_forward *forward,
@@ -21,8 +27,7 @@ static void fill(struct msg *m, const struct topology *t, const struct scenario_
     }
 
     m->op_command.verb = OP_VERB_FORWARD;
-    snprintf(m->op_command.number, sizeof m->op_command.number, "%s",
-             topology_device_number(t, (struct device_id){t->phones_n}));
+    snprintf(m->op_command.number, sizeof m->op_command.number, "%s", scenario_write_number(t));
     snprintf(m->op_command.to, sizeof m->op_command.to, "%s", forward->to);
 }
 

@@ -31,5 +31,7 @@ bool scenario_write_until(struct operator_client *o, const struct scenario_forwa
 /* Whether all nodes with a lease have a snapshot that holds `index`; if not, ask for them. */
 bool scenario_write_snapshots(struct operator_client *o, const struct cluster_status *s,
                               uint64_t index);
+/* The number that is written and read if a step names none: that of the last phone, if any. */
+const char *scenario_write_number(const struct topology *t);
 
 #endif

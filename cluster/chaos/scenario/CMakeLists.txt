@@ -7,9 +7,11 @@ rehome_library(scenario
         scenario_entries.c
         scenario_file.c
         scenario_fit.c
+        scenario_frame.c
         scenario_limits.c
         scenario_logs.c
         scenario_needs.c
+        scenario_servers.c
         scenario_show.c
         scenario_site.c
         scenario_steps.c

@@ -4,6 +4,7 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_fit.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/bundled_files.h"
@@ -35,7 +36,7 @@ static int by_number(const void *a, const void *b)
 static void add_promises(struct scenario *s)
 {
     static struct promise promises[PROMISES_MAX];
-    if (s->promises_count > 0) {
+    if (s->promises_count > 0 || s->unnamed) {
         return;
     }
 
@@ -231,6 +232,17 @@ void scenario_topology(const struct scenario_site *site, const char *profile, st
     ret->policies.partition = site->islands ? PARTITION_ISLANDS : PARTITION_REFUSE;
 }
 
+bool scenario_own_topology(const struct scenario *s, struct topology *ret)
+{
+    if (scenario_has_site(s)) {
+        scenario_topology(&s->site, NULL, ret);
+        return true;
+    }
+
+    const struct topology_change none = {.name = NULL};
+    return scenario_is_exercise(s) && scenario_servers_topology(s, &none, ret) == ERR_OK;
+}
+
 /* Load a topology file with the nodes that the scenario is played on. */
 static bool load_for(const struct scenario *s, const char *path, FILE *complaints,
                      struct topology *ret)
@@ -252,9 +264,7 @@ int scenario_aim(const struct scenario_all *all, const struct scenario *s, const
 {
     struct topology *t = memory_new(1, sizeof *t);
     int code = OUTCOME_DONE;
-    if (topology == NULL && scenario_has_site(s)) {
-        scenario_topology(&s->site, NULL, t);
-    } else {
+    if (topology != NULL || !scenario_own_topology(s, t)) {
         code = load_site(s, topology != NULL ? topology : s->topology, t);
     }
     if (code == OUTCOME_DONE) {

@@ -19,6 +19,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct raw_raft;
 struct topology;
 
 /* The target of a step: the backup of the scenario's target. */
@@ -221,6 +222,12 @@ static inline bool scenario_is_caption(const struct scenario_step *step)
     return step->step >= SCENARIO_SAY && step->step <= SCENARIO_CLAIM;
 }
 
+/* Whether a step acts on Raft's messages in flight. */
+static inline bool scenario_is_tampering(const struct scenario_step *step)
+{
+    return step->step >= SCENARIO_DROP && step->step <= SCENARIO_DUPLICATE;
+}
+
 /* Whether a step gives an order without waiting for the effect. Only these can be `actions`. */
 static inline bool scenario_is_action(const struct scenario_step *step)
 {
@@ -303,6 +310,9 @@ struct scenario {
     uint32_t backends_count;
     char topology[SCENARIO_PATH_LEN]; /* a file, or the name of a delivered one */
     struct scenario_site site;        /* in place of `topology` */
+    /* An exercise has neither, but these or `logs` (scenario_servers.h). */
+    uint32_t servers;
+    struct raw_raft *raft;
     /* The values of that policy under which it is played (policies.h); NULL: the topology's. Code
      * that makes only one run takes the first. */
     enum partition *partition;
@@ -333,6 +343,10 @@ struct scenario {
     uint32_t fickle_percent; /* replaces that of the topology's traffic */
     /* Whether the file has these fields. A 0 that it does not have stands for the default. */
     bool lookups_given, writes_given, fickle_given;
+    bool unnamed; /* its name is that of its file */
+    bool
+        breaks_nothing; /* it has steps, but neither triggers nor a fault, and needs none to pass */
+    bool is_experiment; /* the file has the key `sweep` */
     /* What a person did in the classroom, in the order of time. The steps above end where the first
      * action begins. */
     struct scenario_step *actions;
@@ -356,6 +370,12 @@ struct scenario {
 static inline bool scenario_has_site(const struct scenario *s)
 {
     return s->site.nodes != 0;
+}
+
+static inline bool scenario_is_exercise(const struct scenario *s)
+{
+    return s->topology[0] == '\0' && !scenario_has_site(s) &&
+           (s->servers != 0 || s->logs_count != 0);
 }
 
 /* Whether it has the form that a seed of `rehome sim` draws and prints. */
@@ -383,7 +403,7 @@ static inline uint32_t scenario_lookups(const struct scenario *s)
     if (s->lookups != 0 || s->lookups_given) {
         return s->lookups;
     }
-    return s->raft_trace ? 0 : SCENARIO_LOOKUPS;
+    return s->raft_trace || scenario_is_exercise(s) ? 0 : SCENARIO_LOOKUPS;
 }
 
 /* An exact scenario must repeat its history, so it gets no writes by default. */
@@ -428,6 +448,9 @@ MUST_CHECK int scenario_open_elsewhere(const char *word, struct scenario_all *al
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
 /* Build the topology of a valid site. `profile`, unless NULL, replaces the site's. */
 void scenario_topology(const struct scenario_site *site, const char *profile, struct topology *ret);
+/* Build the cluster that a valid scenario describes itself, by `site` or as an exercise. Returns
+ * false if it names a topology instead. */
+bool scenario_own_topology(const struct scenario *s, struct topology *ret);
 /* Give an opened scenario another target. `topology` is the file or delivered topology that it is
  * played on (NULL: the scenario's own), or that of a running cluster. OUTCOME_USAGE: no such
  * target. */

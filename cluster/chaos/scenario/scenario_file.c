@@ -1,14 +1,17 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 
 #include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/check/check.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
+#include "node/config/topology_raw.h"
 #include "node/config/yaml_print.h"
 #include "node/config/yaml_schema.h"
 #include "node/process/probe.h"
@@ -78,9 +81,9 @@ static const cyaml_schema_value_t promise_schema = {
 /* `frame` is ALWAYS or MAYBE: whether the keys of `default_frame` are required. */
 /* clang-format off */
 #define HEAD_FIELDS(frame)                                                \
-    CYAML_FIELD_STRING("name", ALWAYS, struct scenario, name, 1),         \
+    CYAML_FIELD_STRING("name", frame, struct scenario, name, 1),          \
     CYAML_FIELD_UINT("number", frame, struct scenario, number),           \
-    CYAML_FIELD_STRING("title", ALWAYS, struct scenario, title, 1),       \
+    CYAML_FIELD_STRING("title", frame, struct scenario, title, 1),        \
     LIST(backends, frame, word_schema, 8),                                \
     CYAML_FIELD_STRING("topology", MAYBE, struct scenario, topology, 1)
 #define TAIL_FIELDS(frame, phases)                                        \
@@ -123,6 +126,9 @@ static const cyaml_schema_value_t promise_schema = {
 #define SCENARIO_FIELDS(frame)                                                       \
     HEAD_FIELDS(frame),                                                              \
     CYAML_FIELD_MAPPING("site", MAYBE, struct scenario, site, scenario_site_fields), \
+    CYAML_FIELD_UINT("servers", MAYBE, struct scenario, servers),                    \
+    CYAML_FIELD_MAPPING_PTR("raft", CYAML_FLAG_POINTER | MAYBE, struct scenario, raft, \
+                            topology_raw_raft_fields),                               \
     CYAML_FIELD_IGNORE("sweep", MAYBE), /* experiment.h reads it */                  \
     TAIL_FIELDS(frame, frame),                                                       \
     CYAML_FIELD_END
@@ -132,12 +138,12 @@ static const cyaml_schema_field_t scenario_fields[] = {SCENARIO_FIELDS(ALWAYS)};
 static const cyaml_schema_value_t scenario_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, scenario_fields)};
 
-/* A lesson, an experiment, and a file with faults, actions or logs may omit its frame. */
+/* A file that says what happens may omit its frame (scenario_frame.h). */
 static const cyaml_schema_field_t short_fields[] = {SCENARIO_FIELDS(MAYBE)};
 static const cyaml_schema_value_t short_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, short_fields)};
 
-/* yaml_print cannot print a nested mapping, so a file is printed in two parts, around `site`. */
+/* yaml_print cannot print a nested mapping, so a file is printed in two parts, around those. */
 static const cyaml_schema_field_t head_fields[] = {HEAD_FIELDS(ALWAYS), CYAML_FIELD_END};
 static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS, MAYBE), CYAML_FIELD_END};
 static const cyaml_schema_value_t head_schema = {
@@ -178,39 +184,35 @@ static const char classroom_frame[] =
     " raft_trace: true, raft_latency: 10ms, raft_batch: 1,\n"
     " given: [{step: healthy, within: 30s, text: the cluster is healthy}]}\n";
 
-static struct scenario *parse_frame(const char *text)
-{
-    struct scenario *s = NULL;
-    enum err err = scenario_file_parse("chaos", text, stderr, &s);
-    ASSERT(err == ERR_OK);
-    return s;
-}
-
 struct scenario *scenario_file_frame(void)
 {
-    return parse_frame(default_frame);
+    return scenario_file_parts(default_frame);
 }
 
 struct scenario *scenario_file_exact_frame(void)
 {
-    struct scenario *s = parse_frame(exact_frame);
+    struct scenario *s = scenario_file_parts(exact_frame);
     s->topology[0] = '\0';
     return s;
 }
 
-struct scenario *scenario_file_classroom_frame(void)
+struct scenario *scenario_file_parts(const char *text)
 {
     struct yaml_file f;
     void *data = NULL;
 
-    /* Not scenario_file_parse, which would complete the frame with itself. */
-    enum err err = yaml_file_open_text(&f, "classroom", classroom_frame, stderr);
+    enum err err = yaml_file_open_text(&f, "frame", text, stderr);
     if (err == ERR_OK) {
         err = yaml_schema_read(&f, &short_schema, &data);
     }
     ASSERT(err == ERR_OK);
     yaml_file_close(&f);
     return data;
+}
+
+struct scenario *scenario_file_classroom_frame(void)
+{
+    return scenario_file_parts(classroom_frame);
 }
 
 bool scenario_file_is_of_chaos(const struct scenario *s)
@@ -237,56 +239,9 @@ void scenario_file_drop_local(struct scenario *s)
     memmove(s->backends, s->backends + 1, s->backends_count * sizeof s->backends[0]);
 }
 
-#define TAKE_IF_MISSING(s, frame, list)                \
-    do {                                               \
-        if ((s)->list##_count == 0) {                  \
-            (s)->list = (frame)->list;                 \
-            (s)->list##_count = (frame)->list##_count; \
-            (frame)->list = NULL;                      \
-            (frame)->list##_count = 0;                 \
-        }                                              \
-    } while (0)
-
 static bool has_key(struct yaml_file *f, const char *key)
 {
     return yaml_file_at(f, "%s", key) != yaml_document_get_root_node(&f->document);
-}
-
-/* A lesson is played as the classroom is, except where it says otherwise. */
-static void complete_lesson(struct scenario *s, const struct scenario *frame)
-{
-    s->exact = true;
-    s->raft_trace = true;
-    if (s->raft_batch == 0) {
-        s->raft_batch = frame->raft_batch;
-    }
-    if (s->raft_latency[0] == '\0') {
-        memcpy(s->raft_latency, frame->raft_latency, sizeof s->raft_latency);
-    }
-    if (s->seed[0] == '\0') {
-        memcpy(s->seed, frame->seed, sizeof s->seed);
-    }
-}
-
-/* Give `s` every part of the frame that it lacks. Its number is 0 already, as in the frame. */
-static void complete(struct scenario *s)
-{
-    const bool classroom = s->lesson > 0 || s->actions_count > 0;
-    struct scenario *frame = classroom ? scenario_file_classroom_frame() : scenario_file_frame();
-    if (s->lesson > 0) {
-        complete_lesson(s, frame);
-    }
-    if (s->target[0] == '\0') {
-        memcpy(s->target, frame->target, sizeof s->target);
-    }
-
-    TAKE_IF_MISSING(s, frame, backends);
-    TAKE_IF_MISSING(s, frame, triggers);
-    TAKE_IF_MISSING(s, frame, given);
-    TAKE_IF_MISSING(s, frame, when);
-    TAKE_IF_MISSING(s, frame, then);
-    TAKE_IF_MISSING(s, frame, finally);
-    scenario_file_free(&frame);
 }
 
 /* -- Rules that the schema cannot express. -- */
@@ -461,22 +416,34 @@ static void judge_name(struct yaml_file *f, const char *name)
     }
 }
 
+static void judge_own_key(struct yaml_file *f, const char *key, const char *other, const char *hint)
+{
+    if (has_key(f, key) && has_key(f, other)) {
+        yaml_file_complain(f, yaml_file_at(f, "%s", key), hint, "the file has both '%s' and '%s'",
+                           other, key);
+    }
+}
+
 static void judge_cluster(struct yaml_file *f, const struct scenario *s)
 {
-    const bool named = has_key(f, "topology");
-    if (!has_key(f, "site")) {
-        if (!named) {
-            yaml_file_complain(f, yaml_file_at(f, "topology"), "add `topology: ...`",
-                               "the file has no 'topology'");
-        }
-        return;
-    }
+    judge_own_key(f, "site", "topology", "leave one of them out");
+    judge_own_key(f, "servers", "topology", "leave one of them out");
+    judge_own_key(f, "servers", "site", "leave one of them out");
+    judge_own_key(f, "raft", "topology", "put it into the topology, or write `servers: 3`");
+    judge_own_key(f, "raft", "site", "write `servers: 3` in place of the site");
 
-    if (named) {
-        yaml_file_complain(f, yaml_file_at(f, "site"), "leave one of them out",
-                           "the file has both 'topology' and 'site'");
+    if (has_key(f, "site")) {
+        scenario_site_judge(f, &s->site);
+    } else if (has_key(f, "servers") && s->servers == 0) {
+        yaml_file_complain(f, yaml_file_at(f, "servers"), "for example 3",
+                           "there must be at least one server");
+    } else if (scenario_is_exercise(s)) {
+        scenario_servers_judge(f, s);
+    } else if (!has_key(f, "topology")) {
+        yaml_file_complain(f, yaml_file_at(f, "topology"),
+                           "add `topology: ...`, or `servers: 3` for Raft alone",
+                           "the file has no 'topology'");
     }
-    scenario_site_judge(f, &s->site);
 }
 
 static void judge_delay(struct yaml_file *f, const char *key, const char *time)
@@ -560,7 +527,7 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);
     }
-    if (s->logs_count > 0 && !has_key(f, "backends")) {
+    if (needs.simulation && !has_key(f, "backends")) {
         snprintf(s->backends[0], sizeof s->backends[0], "sim");
         s->backends_count = 1;
     }
@@ -577,24 +544,37 @@ static void note_given(struct yaml_file *f, struct scenario *s)
     s->lookups_given = has_key(f, "lookups");
     s->writes_given = has_key(f, "writes");
     s->fickle_given = has_key(f, "fickle_percent");
+    s->is_experiment = has_key(f, "sweep");
     s->site.traffic_seed_given = yaml_file_at(f, "site.traffic_seed") != yaml_file_at(f, "site");
+}
+
+static bool may_omit_frame(struct yaml_file *f)
+{
+    static const char *const keys[] = {"when", "faults",  "actions", "lesson",
+                                       "logs", "servers", "sweep"};
+    for (size_t i = 0; i < COUNT(keys); i++) {
+        if (has_key(f, keys[i])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret)
 {
     void *data = NULL;
     enum err err = opened;
-    const bool is_short =
-        err == ERR_OK && (has_key(f, "faults") || has_key(f, "actions") || has_key(f, "lesson") ||
-                          has_key(f, "sweep") || has_key(f, "logs"));
+    const bool is_short = err == ERR_OK && may_omit_frame(f);
     if (err == ERR_OK) {
         err = yaml_schema_read(f, is_short ? &short_schema : &scenario_schema, &data);
     }
-    if (err == ERR_OK && is_short) {
-        complete(data);
-    }
     if (err == ERR_OK) {
         note_given(f, data);
+    }
+    if (err == ERR_OK && is_short) {
+        scenario_frame_complete(data, f->path);
+    }
+    if (err == ERR_OK) {
         err = judge(f, data);
     }
 
@@ -637,6 +617,15 @@ enum err scenario_file_load(const char *path, FILE *complaints, struct scenario 
     return err;
 }
 
+bool scenario_file_is_one(const char *path)
+{
+    struct yaml_file f;
+    const bool is_one =
+        yaml_file_open(&f, path, NULL) == ERR_OK && may_omit_frame(&f) && !has_key(&f, "nodes");
+    yaml_file_close(&f);
+    return is_one;
+}
+
 enum err scenario_file_parse(const char *path, const char *text, FILE *complaints,
                              struct scenario **ret)
 {
@@ -663,6 +652,8 @@ void scenario_file_print(FILE *out, const struct scenario *s)
     yaml_print_mapping(out, &head_schema, s, keeps_zero);
     if (scenario_has_site(s)) {
         scenario_site_print(out, &s->site);
+    } else if (scenario_is_exercise(s)) {
+        scenario_servers_print(out, s);
     }
     yaml_print_mapping(out, &tail_schema, s, keeps_zero);
 }

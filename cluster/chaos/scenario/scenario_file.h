@@ -11,6 +11,8 @@
  * Errors   ERR_IO       it cannot be read
  *          ERR_INVALID  at least one complaint about its content; *ret is NULL */
 MUST_CHECK enum err scenario_file_load(const char *path, FILE *complaints, struct scenario **ret);
+/* Whether the file is meant as a scenario, valid or not, rather than as a topology. */
+bool scenario_file_is_one(const char *path);
 /* As scenario_file_load for a text; complaints name `path`. */
 MUST_CHECK enum err scenario_file_parse(const char *path, const char *text, FILE *complaints,
                                         struct scenario **ret);
@@ -23,6 +25,8 @@ struct scenario *scenario_file_exact_frame(void);
 /* The same for `rehome open --sim`: a healthy cluster, and Raft messages that can be seen. Lessons
  * take their defaults from it. */
 struct scenario *scenario_file_classroom_frame(void);
+/* The keys of a valid text that may lack any, neither completed nor judged. */
+struct scenario *scenario_file_parts(const char *text);
 /* Whether `rehome chaos` wrote the list of faults. Its files have never had a key for that, so they
  * are known by the frame's name and by the form of their times. */
 bool scenario_file_is_of_chaos(const struct scenario *s);

@@ -9,6 +9,7 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/ingress.h"
+#include "node/base/raft_only.h"
 #include "node/config/topology_file.h"
 #include "node/config/yaml_file.h"
 
@@ -37,8 +38,7 @@ static const char *did_you_mean(struct fit *f, const char *word_or_null)
 /* Load the topology that the scenario names. */
 static bool load_own(struct fit *f, struct topology *ret)
 {
-    if (scenario_has_site(f->scenario)) {
-        scenario_topology(&f->scenario->site, NULL, ret);
+    if (scenario_own_topology(f->scenario, ret)) {
         return true;
     }
 
@@ -143,7 +143,7 @@ static void judge_steps(struct fit *f, const char *phase, const struct scenario_
                              strcmp(step->target, SCENARIO_ITS_BACKUP) == 0;
         judge_whom(f, phase, i, derived ? "" : step->target, step->sides);
 
-        if (step->number[0] != '\0' &&
+        if (step->number[0] != '\0' && !raft_only(f->topology) &&
             !device_id_some(topology_number(f->topology, step->number))) {
             yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].number", phase, i),
                                "take the number of one of its `phones`",

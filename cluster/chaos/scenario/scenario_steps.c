@@ -1,6 +1,7 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 
 #include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/lab/breaking/target.h"
 #include "node/base/number.h"
 
 #include <string.h>
@@ -106,6 +107,12 @@ bool scenario_steps_has_count(const struct scenario_step *step)
     return (musts[step->step] & SCENARIO_FIELD_COUNT) != 0;
 }
 
+bool scenario_steps_names_role(const struct scenario_step *step)
+{
+    return target_is_role(step->target) || strstr(step->sides, "leader") != NULL ||
+           strstr(step->sides, "follower") != NULL;
+}
+
 static uint32_t count_choices(const struct scenario_step *step)
 {
     uint32_t n = 1;
@@ -131,6 +138,7 @@ struct place {
     const char *list;
     uint32_t i;
     const struct scenario_step *step;
+    bool is_terse; /* of an exercise, whose steps need no `text`, and most no `within` */
 };
 
 /* The node of a key, or that of the whole step if it has no such key. */
@@ -160,11 +168,6 @@ static void judge_duration(const struct place *p, const char *key, const char *t
                            known ? "%s '%s' leaves no time" : "%s '%s' is not a duration", key,
                            text);
     }
-}
-
-static bool is_tampering(const struct scenario_step *step)
-{
-    return step->step >= SCENARIO_DROP && step->step <= SCENARIO_DUPLICATE;
 }
 
 static bool has_answer(const struct scenario_step *step)
@@ -209,7 +212,7 @@ static void judge_fields(const struct place *p)
         yaml_file_complain(p->file, node_of(p, "number"), "add `value: NUMBER`, or `value: off`",
                            "the step %s needs a value for that number", word);
     }
-    if (is_tampering(step) && (step->message != 0) == (step->sides[0] != '\0')) {
+    if (scenario_is_tampering(step) && (step->message != 0) == (step->sides[0] != '\0')) {
         yaml_file_complain(p->file, node_of(p, "message"), NULL,
                            "the step %s needs either message or sides", word);
     }
@@ -252,7 +255,7 @@ static void judge_branches(struct yaml_file *f, const struct scenario *s)
 {
     uint32_t choices = 0;
     for (uint32_t i = 0; i < s->when_count; i++) {
-        const struct place p = {f, "when", i, &s->when[i]};
+        const struct place p = {f, "when", i, &s->when[i], false};
         if (p.step->branch > choices) {
             yaml_file_complain(f, node_of(&p, "branch"), NULL,
                                "no step choose before this one has a choice %u", p.step->branch);
@@ -284,8 +287,13 @@ static void judge_step(const struct place *p)
     judge_under(p);
     judge_show(p);
     judge_key(p, "branch", in_when, false);
-    judge_key(p, "within", true, waits);
-    judge_key(p, "text", true, !scenario_is_action(step));
+    if (p->is_terse) {
+        judge_key(p, "within", true, step->step == SCENARIO_LOOK_ON || step->step == SCENARIO_FLAP);
+        judge_key(p, "text", true, scenario_is_caption(step) || step->step == SCENARIO_UNTIL);
+    } else {
+        judge_key(p, "within", true, waits);
+        judge_key(p, "text", true, !scenario_is_action(step));
+    }
     if (step->at[0] != '\0') {
         yaml_file_complain(p->file, node_of(p, "at"), NULL, "only `actions` have a time");
     }
@@ -327,7 +335,7 @@ static void judge_action(const struct place *p)
 }
 
 static void judge_list(struct yaml_file *f, const char *list, const struct scenario_step *steps,
-                       uint32_t n, struct scenario_steps_needs *needs)
+                       uint32_t n, bool is_terse, struct scenario_steps_needs *needs)
 {
     if (yaml_file_at(f, "%s", list) == yaml_document_get_root_node(&f->document)) {
         return; /* the list comes from the frame */
@@ -336,7 +344,7 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
     const bool actions = strcmp(list, "actions") == 0;
     for (uint32_t i = 0; i < n; i++) {
         const struct scenario_step *step = &steps[i];
-        const struct place p = {f, list, i, step};
+        const struct place p = {f, list, i, step, is_terse};
         if (actions) {
             judge_action(&p);
         } else {
@@ -345,7 +353,7 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
         judge_fields(&p);
 
         needs->cuts = needs->cuts || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP;
-        needs->simulation = needs->simulation || actions || is_tampering(step) ||
+        needs->simulation = needs->simulation || actions || scenario_is_tampering(step) ||
                             step->step == SCENARIO_UNTIL || step->step == SCENARIO_RECOVER;
     }
 }
@@ -353,11 +361,12 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
 struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s)
 {
     struct scenario_steps_needs needs = {0};
-    judge_list(f, "given", s->given, s->given_count, &needs);
-    judge_list(f, "when", s->when, s->when_count, &needs);
-    judge_list(f, "then", s->then, s->then_count, &needs);
-    judge_list(f, "finally", s->finally, s->finally_count, &needs);
-    judge_list(f, "actions", s->actions, s->actions_count, &needs);
+    const bool is_terse = scenario_is_exercise(s);
+    judge_list(f, "given", s->given, s->given_count, is_terse, &needs);
+    judge_list(f, "when", s->when, s->when_count, is_terse, &needs);
+    judge_list(f, "then", s->then, s->then_count, is_terse, &needs);
+    judge_list(f, "finally", s->finally, s->finally_count, is_terse, &needs);
+    judge_list(f, "actions", s->actions, s->actions_count, is_terse, &needs);
     judge_branches(f, s);
 
     for (uint32_t i = 0; i < s->triggers_count; i++) {

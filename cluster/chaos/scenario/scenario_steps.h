@@ -23,6 +23,8 @@ const char *scenario_steps_word(const struct scenario_step *step);
 const char *scenario_steps_text(const struct scenario_step *step);
 /* Whether a step of this kind needs the field `count`. */
 bool scenario_steps_has_count(const struct scenario_step *step);
+/* Whether its `target` is a role, or its `sides` have one of Raft. */
+bool scenario_steps_names_role(const struct scenario_step *step);
 /* The number of choices of its step `choose`; 1 if it has none. */
 uint32_t scenario_steps_branches(const struct scenario *s);
 

@@ -177,6 +177,39 @@ static void put_lesson(FILE *out, const json_t *lesson)
     }
 }
 
+static void put_rows(FILE *out, const json_t *rows)
+{
+    int width = 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        width = max(width, (int)strlen(json_text_at(json_array_get(rows, i), "label")));
+    }
+
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *text = json_text_at(row, "text");
+        const int indent = (int)strspn(text, " ");
+        char *clean = memory_string(text + indent);
+        user_output_clean(clean);
+
+        const int now = fprintf(out, "  %-*s", width + 2 + indent, json_text_at(row, "label"));
+        wrap_put_within(out, clean, wrap_room(out), now, now);
+        free(clean);
+    }
+}
+
+static void put_raft(FILE *out, const json_t *parts)
+{
+    for (size_t i = 0; i < json_array_size(parts); i++) {
+        const json_t *part = json_array_get(parts, i);
+        fprintf(out, "%s\n", json_text_at(part, "title"));
+        put_rows(out, json_object_get(part, "rows"));
+    }
+
+    if (json_array_size(parts) > 0) {
+        fputc('\n', out);
+    }
+}
+
 static void put_cost(FILE *out, const json_t *verdict)
 {
     const json_t *ending = json_object_get(verdict, "ending");
@@ -215,6 +248,7 @@ static void put_sentences(FILE *out, const json_t *verdict, bool all_checks)
     }
     fputc('\n', out);
 
+    put_raft(out, json_object_get(ending, "raft"));
     if (json_object_get(ending, "lesson") == NULL) {
         put_cost(out, verdict);
     } else {

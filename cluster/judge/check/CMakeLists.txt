@@ -67,6 +67,7 @@ rehome_library(check PURE
         invariant/service_desktops.c
         invariant/service_effects.c
         invariant/unhealed_outage.c
+        invariant/own_requests.c
         invariant/writes.c
         ledger/custody.c
         ledger/duplicates.c
@@ -128,6 +129,7 @@ rehome_test(check_pg USES good_judged)
 rehome_test(check_registry USES good_judged)
 rehome_test(check_sip USES good_judged)
 rehome_test(check_writes USES check good_run)
+rehome_test(own_requests USES check good_run)
 rehome_test(service_desktops USES good_judged)
 rehome_test(disturbance USES check good_run)
 rehome_test(redundancy USES check good_run)

@@ -11,6 +11,8 @@ rehome_library(figures PURE
         effects_records.c
         exercised.c
         fault_words.c
+        raft_logs.c
+        raft_story.c
         replication.c
         request.c
         request_log.c
@@ -32,6 +34,7 @@ rehome_test(clients USES figures)
 rehome_test(dropped_calls USES figures config)
 rehome_test(tradeoff USES figures check good_run)
 rehome_test(exercised USES figures check good_run)
+rehome_test(raft_logs USES figures proto)
 rehome_test(replication USES figures)
 rehome_test(client_figures USES figures)
 rehome_test(site_state USES figures)

@@ -75,6 +75,18 @@ static void take_read(struct client_figures *c, struct request *read)
     }
 }
 
+static void count_read(struct client_figures *c, const struct request *read)
+{
+    c->has_own_reads = c->has_own_reads || read->by_hand;
+    if (read->answered_us == REQUEST_NEVER) {
+        c->asked_reads++;
+        return;
+    }
+
+    c->answered_reads++;
+    c->refused_reads += request_outcome(read) == REQUEST_REFUSED;
+}
+
 static void take_request(struct client_figures *c, struct request *r)
 {
     c->requests += r->answered_us == REQUEST_NEVER;
@@ -82,6 +94,9 @@ static void take_request(struct client_figures *c, struct request *r)
         begin_excerpt(&c->at_start, &c->log, 0);
     }
 
+    if (r->kind != REQUEST_WRITE) {
+        count_read(c, r);
+    }
     if (request_outcome(r) == REQUEST_SUCCEEDED && r->kind == REQUEST_WRITE) {
         staleness_add(&c->staleness, r);
     } else if (request_outcome(r) == REQUEST_SUCCEEDED) {
@@ -135,10 +150,10 @@ static void take_old_acknowledgement(struct client_figures *c, const struct even
     }
 }
 
-void client_figures_take(struct client_figures *c, const struct event *e)
+const struct request *client_figures_take(struct client_figures *c, const struct event *e)
 {
     if (e->at.us < c->from_us) {
-        return;
+        return NULL;
     }
 
     struct request *r = request_log_take(&c->log, e);
@@ -155,6 +170,14 @@ void client_figures_take(struct client_figures *c, const struct event *e)
     } else if (e->kind == EVENT_FAULT && !event_fault_is_outside(e) && c->at_fault.at == NULL) {
         begin_excerpt(&c->at_fault, &c->log, c->log.n);
     }
+    return r;
+}
+
+void client_figures_add_unheard(struct client_figures *c, const struct request *read)
+{
+    c->has_own_reads = true;
+    c->asked_reads += read->answered_us != REQUEST_NEVER;
+    count_read(c, read);
 }
 
 void client_figures_deinit(struct client_figures *c)

@@ -21,7 +21,9 @@ struct client_figures {
     int64_t illegal; /* the number of a read that REG-3 refuses, if known before its answer */
 
     struct waits writes, reads;
-    uint64_t requests, stale_reads; /* also those off the schedules */
+    uint64_t requests, stale_reads;                      /* also those off the schedules */
+    uint64_t asked_reads, answered_reads, refused_reads; /* likewise */
+    bool has_own_reads;                                  /* of a step or a user */
 
     /* The first stale or illegal read, and the write that it has missed. Without one, its key is
      * "". */
@@ -37,7 +39,10 @@ struct client_figures {
     size_t overtaken; /* the writes before this one have succeeded */
 };
 
-void client_figures_take(struct client_figures *c, const struct event *e);
+/* Returns the request that the event asks or answers, valid until the next call; NULL if none. */
+const struct request *client_figures_take(struct client_figures *c, const struct event *e);
+/* Count a read of a step that no node has logged. */
+void client_figures_add_unheard(struct client_figures *c, const struct request *read);
 void client_figures_deinit(struct client_figures *c);
 
 #endif

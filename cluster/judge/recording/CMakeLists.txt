@@ -7,6 +7,7 @@ rehome_library(recording
         ending.c ending_lesson.c
         ending_lines.c
         ending_programs.c
+        ending_raft.c
         ending_reason.c
         exercised_json.c
         jepsen.c
@@ -24,6 +25,7 @@ rehome_library(recording
         pieces.c
         run_programs.c
         promises.c
+        raft_json.c
         recording.c
         row_times.c
         run_clock.c

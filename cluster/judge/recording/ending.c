@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/ending_lesson.h"
 #include "cluster/judge/recording/ending_lines.h"
 #include "cluster/judge/recording/ending_programs.h"
+#include "cluster/judge/recording/ending_raft.h"
 #include "cluster/judge/recording/ending_reason.h"
 #include "cluster/judge/recording/exercised_json.h"
 #include "cluster/judge/recording/json_text.h"
@@ -193,10 +194,10 @@ static void add_checks(const struct judged *j, json_t *ending)
     json_object_set_new(ending, "counted", json_integer(passed + missed));
 }
 
-/* A lesson shows one thing, and is no test of the others. */
+/* A lesson or an exercise shows one thing, and is no test of the others. */
 static json_t *never_json(const struct judged *j, const json_t *ending)
 {
-    if (json_object_get(ending, "lesson") != NULL) {
+    if (json_object_get(ending, "lesson") != NULL || j->figures.story != NULL) {
         return json_string("");
     }
     return exercised_json_never(&j->figures.exercised, j->run.history.topology,
@@ -218,6 +219,7 @@ json_t *ending_json(const struct judged *j)
     json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
     json_object_set_new(ending, "brief", json_text_of(summary_brief(j, summary)));
     json_object_set_new(ending, "lines", ending_lines_json(j));
+    json_object_set_new(ending, "raft", ending_raft_json(&j->figures));
     json_object_set_new(ending, "lesson", ending_lesson_json(j));
     json_object_set_new(ending, "never", never_json(j, ending));
     add_checks(j, ending);

@@ -5,6 +5,7 @@
 #include "cluster/judge/recording/summary.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
+#include "node/base/raft_only.h"
 
 static const char *separator(const json_t *line)
 {
@@ -128,8 +129,13 @@ json_t *ending_lines_json(const struct judged *j)
     const struct topology *t = j->run.history.topology;
     const struct run_figures *f = &j->figures;
     json_t *lines = json_object();
-    if (f->effects.faults_n == 0) {
+    if (f->effects.faults_n == 0 || raft_only(t)) {
         return lines;
+    }
+
+    char reads[SUMMARY_READS_LEN];
+    if (summary_reads(&f->client, reads)[0] != '\0') {
+        json_object_set_new(lines, "reads", json_string(reads));
     }
 
     json_object_set_new(lines, "phones", phones(&f->effects));

@@ -8,6 +8,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -125,6 +126,10 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     replication_init(&f->replication);
     run_details_init(&f->details, outline->topology);
     add_sample(f, outline->begin_us);
+
+    if (raft_only(outline->topology)) {
+        f->story = memory_new(1, sizeof *f->story);
+    }
 }
 
 /* A run may start in an era that began before it. */
@@ -141,6 +146,19 @@ static void note_election(struct run_figures *f, const struct event *e)
     if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_CANDIDATE &&
         f->client.writes.n + f->client.reads.n > 0 && f->election_us == 0) {
         f->election_us = e->at.us;
+    }
+}
+
+static void take_client(struct run_figures *f, const struct event *e)
+{
+    const struct request *request = client_figures_take(&f->client, e);
+    if (f->story == NULL) {
+        return;
+    }
+
+    raft_story_take(f->story, &f->effects.state, e);
+    if (request != NULL) {
+        raft_story_take_request(f->story, request);
     }
 }
 
@@ -164,7 +182,7 @@ static void take_event(struct run_figures *f, const struct event *e)
     tradeoff_take(&f->counter, e);
     dropped_calls_take(&f->dropped, &f->effects.state, e);
     count_era(f, e);
-    client_figures_take(&f->client, e);
+    take_client(f, e);
     note_election(f, e);
     replication_take(&f->replication, &f->effects.state, e);
 
@@ -250,6 +268,8 @@ void run_figures_free(struct run_figures *f)
     run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;
+    free(f->story);
+    f->story = NULL;
 }
 
 struct run_sample run_figures_at(const struct run_figures *f, int64_t at_us)

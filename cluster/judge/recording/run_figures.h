@@ -9,6 +9,7 @@
 #include "cluster/judge/figures/dropped_calls.h"
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/exercised.h"
+#include "cluster/judge/figures/raft_story.h"
 #include "cluster/judge/figures/replication.h"
 #include "cluster/judge/figures/tradeoff.h"
 #include "cluster/judge/recording/run_details.h"
@@ -41,6 +42,7 @@ struct run_figures {
     struct run_details details;
     struct replication replication;
     struct client_figures client;
+    struct raft_story *story; /* NULL unless the cluster has only Raft */
     /* From the first fault to the end of the last; without faults, of the whole run. */
     struct replication_sum replicated;
     struct waits_sum written, read;

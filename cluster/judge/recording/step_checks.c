@@ -76,7 +76,8 @@ static bool is_invariant(const struct check_result *r)
     return false;
 }
 
-/* A lesson shows one thing about Raft, and ends there. That no phone had to move is no flaw. */
+/* A lesson shows one thing about Raft, and ends there. That no phone had to move is no flaw.
+ * The same goes for a file that only writes and reads. */
 static void release_invariants(struct check_result *results, size_t n)
 {
     for (struct check_result *r = results; r < results + n; r++) {
@@ -137,7 +138,8 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
     const json_t *simulated = json_object_get(steps, "simulated");
     const json_t *skipped = json_object_get(steps, "skipped");
     const json_t *missed = json_object_get(steps, "missed");
-    if (json_is_true(json_object_get(steps, "is_lesson"))) {
+    if (json_is_true(json_object_get(steps, "is_lesson")) ||
+        json_is_true(json_object_get(steps, "breaks_nothing"))) {
         release_invariants(results, *n);
     }
 

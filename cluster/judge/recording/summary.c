@@ -8,6 +8,7 @@
 #include "cluster/judge/recording/time_jumps.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/base/wiped.h"
 
 #include <stdarg.h>
@@ -373,6 +374,35 @@ static void add_stalls(struct summary *s, const struct stalls_sum *stalls)
     add(s, ". ");
 }
 
+/* -- Reads. -- */
+
+/* The workload also reads to check its writes. That alone is not what a run is about. */
+const char *summary_reads(const struct client_figures *c, char ret[SUMMARY_READS_LEN])
+{
+    const uint64_t unanswered = c->asked_reads - min(c->answered_reads, c->asked_reads);
+    ret[0] = '\0';
+    if (c->reads.n == 0 && !c->has_own_reads) {
+        return ret;
+    }
+
+    const int n = snprintf(ret, SUMMARY_READS_LEN, "%llu of %llu stale, %llu refused",
+                           (unsigned long long)c->stale_reads, (unsigned long long)c->asked_reads,
+                           (unsigned long long)c->refused_reads);
+    if (unanswered > 0) {
+        snprintf(ret + n, SUMMARY_READS_LEN - (size_t)n, ", %llu unanswered",
+                 (unsigned long long)unanswered);
+    }
+    return ret;
+}
+
+static void add_reads(struct summary *s, const struct client_figures *c)
+{
+    char reads[SUMMARY_READS_LEN];
+    if (summary_reads(c, reads)[0] != '\0') {
+        add(s, "Reads: %s. ", reads);
+    }
+}
+
 /* -- The whole. -- */
 
 /* The records that are absent for a good reason, and then the rest. */
@@ -489,7 +519,10 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         add_wiped(&s, h);
     }
     add_eras(&s, j->figures.eras);
-    if (s.effects->faults_n > 0 && with_costs) {
+    if (with_costs) {
+        add_reads(&s, &j->figures.client);
+    }
+    if (s.effects->faults_n > 0 && with_costs && !raft_only(h->topology)) {
         add_devices(&s);
         if (topology_agents_total(h->topology) > 0) {
             add_agents(&s);

@@ -22,4 +22,8 @@ struct summary_records {
 
 struct summary_records summary_records_of(const struct judged *judged);
 
+#define SUMMARY_READS_LEN 128
+/* "43 of 400 stale, 2 refused"; "" unless the run's schedule, steps or user have read. */
+const char *summary_reads(const struct client_figures *c, char ret[SUMMARY_READS_LEN]);
+
 #endif

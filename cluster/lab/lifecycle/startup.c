@@ -3,6 +3,7 @@
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_only.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -88,7 +89,7 @@ void startup_print(struct startup *r, const struct topology *t, const struct clu
     if (!r->nodes && s->nodes_up == s->nodes) {
         r->nodes = true;
         names_of(t, PROC_NODE, PROC_NODE, names, sizeof names);
-        line(r, t, names, "callmanager ctimanager");
+        line(r, t, names, "%s", raft_only(t) ? "running" : "callmanager ctimanager");
     }
 
     if (!r->raft && proc_id_some(s->leader)) {

@@ -51,7 +51,7 @@ int classroom_script_init(struct classroom_script *s, const char *topology, cons
     (void)number_read(own->seed, UINT64_MAX - 1, &s->seed);
     snprintf(own->seed, sizeof own->seed, "%llu", (unsigned long long)s->seed);
 
-    if (topology == NULL && scenario_has_site(own)) {
+    if (topology == NULL && (scenario_has_site(own) || scenario_is_exercise(own))) {
         return OUTCOME_DONE;
     }
     return name_topology(own, topology != NULL ? topology : source->topology);

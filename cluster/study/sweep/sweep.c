@@ -61,7 +61,7 @@ static int read_experiment(struct sweep *s, json_t **ret_tree)
 
     /* The empty field stays, because it lets the file leave other fields out. */
     json_object_clear(json_object_get(*ret_tree, "sweep"));
-    if (!scenario_has_site(s->scenario)) {
+    if (s->scenario->topology[0] != '\0') {
         json_object_set_new(*ret_tree, "topology", json_text_of(s->scenario->topology));
     }
     return OUTCOME_DONE;

@@ -3,6 +3,7 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/run_settings.h"
 #include "cluster/lab/host/out_file.h"
@@ -130,10 +131,13 @@ static int edit_scenario(struct variant *v, struct scenario **ret)
 static int read_topology(const struct scenario *s, struct topology *t, char **ret_text)
 {
     size_t length = 0;
-    if (scenario_has_site(s)) {
+    if (scenario_own_topology(s, t)) {
         FILE *out = memory_text(ret_text, &length);
-        scenario_topology(&s->site, NULL, t);
-        topology_text_write(out, t);
+        if (scenario_is_exercise(s)) {
+            scenario_servers_write(out, s);
+        } else {
+            topology_text_write(out, t);
+        }
         memory_text_end(out);
         return OUTCOME_DONE;
     }
@@ -185,6 +189,24 @@ static int refuse_short_names(const json_t *settings, const struct topology *t)
     return code;
 }
 
+/* An exercise stays one, so it can take only the `raft` of the edited topology. */
+static int edit_exercise(struct variant *v, const json_t *topology_tree)
+{
+    const char *name = NULL;
+    json_t *value = NULL;
+    json_object_foreach(v->settings, name, value)
+    {
+        if (!setting_is_of_scenario(name) && strncmp(name, "raft.", strlen("raft.")) != 0) {
+            return outcome_error(
+                OUTCOME_USAGE, HELP,
+                "an exercise has no setting '%s'; of a topology it has only raft.*", name);
+        }
+    }
+
+    json_object_set(v->scenario_tree, "raft", json_object_get(topology_tree, "raft"));
+    return OUTCOME_DONE;
+}
+
 static int edit_topology(struct variant *v, const struct scenario *s, struct topology *ret)
 {
     char *original = NULL;
@@ -195,6 +217,9 @@ static int edit_topology(struct variant *v, const struct scenario *s, struct top
     int code = refuse_short_names(v->settings, ret);
     if (code == OUTCOME_DONE) {
         code = apply(v->settings, false, tree);
+    }
+    if (code == OUTCOME_DONE && v->is_exercise) {
+        code = edit_exercise(v, tree);
     }
     v->topology_text = text_of(tree);
     json_decref(tree);
@@ -273,6 +298,8 @@ int variant_make(struct variant *v, const json_t *tree, enum experiment_formula 
     v->scenario_tree = json_deep_copy(tree);
     TRY(edit_scenario(v, &s));
 
+    v->is_exercise = scenario_is_exercise(s);
+
     struct topology *t = memory_new(1, sizeof *t);
     const int code = edit_topology(v, s, t);
     if (code == OUTCOME_DONE) {
@@ -295,8 +322,11 @@ int variant_write(struct variant *v, const char *folder, uint32_t number)
     fputs(v->topology_text, out_file_begin(&file));
     TRY(out_file_end(&file, path));
 
-    json_object_del(v->scenario_tree, "site");
-    json_object_set_new(v->scenario_tree, "topology", json_text_of(path));
+    if (!v->is_exercise) {
+        json_object_del(v->scenario_tree, "site");
+        json_object_set_new(v->scenario_tree, "topology", json_text_of(path));
+    }
+
     snprintf(path, sizeof path, "%s/%u.yaml", folder, number);
     yaml_edit_put_file(out_file_begin(&file), v->scenario_tree);
     TRY(out_file_end(&file, path));

@@ -16,6 +16,7 @@ struct variant {
 
     /* The remaining fields are private. */
     json_t *scenario_tree;
+    bool is_exercise; /* its file has no topology */
     char *topology_text;
     struct scenario_all files;
 };

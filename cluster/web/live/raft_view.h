@@ -4,8 +4,8 @@
 #ifndef CLUSTER_WEB_LIVE_RAFT_VIEW_H
 #define CLUSTER_WEB_LIVE_RAFT_VIEW_H
 
+#include "cluster/judge/figures/raft_logs.h"
 #include "cluster/judge/figures/staleness.h"
-#include "cluster/web/live/raft_logs.h"
 
 #include <jansson.h>
 

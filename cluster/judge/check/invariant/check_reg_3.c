@@ -3,10 +3,12 @@
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/operations.h"
+#include "cluster/judge/check/invariant/own_requests.h"
 #include "cluster/judge/check/invariant/writes.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -201,6 +203,11 @@ static void report(const struct history *h, const struct operations *l, const st
         snprintf(ret->example.key, sizeof ret->example.key, "%.*s",
                  (int)strcspn(w->wrong->text, "="), w->wrong->text);
         check_report(ret, VERDICT_FAIL, "%s", w->violation);
+    } else if (raft_only(h->topology)) {
+        check_report(ret, check_verdict_of(w->reads - w->unjudged, 0),
+                     "%llu linearizable reads and %llu writes are in one order",
+                     (unsigned long long)(w->reads - w->unjudged),
+                     (unsigned long long)w->acknowledged);
     } else if (f->lookups == 0 && w->reads == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
                      why_no_lookups(h->topology));
@@ -230,6 +237,9 @@ void check_reg_3(const struct history *h, struct check_result *ret)
 
     judge_devices(h, &l, search, ops, &f);
     writes_judge(h, search, &f.writes);
+    if (raft_only(h->topology)) {
+        own_requests_judge(h, search, &f.writes);
+    }
 
     ret->cases = f.cases;
     ret->cases.judged += f.writes.reads - f.writes.unjudged;

@@ -1,4 +1,4 @@
-#include "cluster/web/live/raft_logs.h"
+#include "cluster/judge/figures/raft_logs.h"
 
 #include "node/base/minmax.h"
 

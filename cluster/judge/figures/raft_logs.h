@@ -1,7 +1,7 @@
 /* raft_logs: the log of each node as the events show it: the term of every entry, the content of
- * the newest ones, and what was overwritten. Part of the dashboard; a copy is a checkpoint. */
-#ifndef CLUSTER_WEB_LIVE_RAFT_LOGS_H
-#define CLUSTER_WEB_LIVE_RAFT_LOGS_H
+ * the newest ones, and what was overwritten. A copy is a checkpoint. */
+#ifndef CLUSTER_JUDGE_FIGURES_RAFT_LOGS_H
+#define CLUSTER_JUDGE_FIGURES_RAFT_LOGS_H
 
 #include "cluster/judge/figures/site_state.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/web/live/raft_logs.h"
+#include "cluster/judge/figures/raft_logs.h"
 
 #include "node/base/rand.h"
 #include "proto/entry_words.h"
@@ -143,5 +143,6 @@ TEST_WITH(test_raft_logs__the_fields_of_an_entry_are_read_back, set_up, tear_dow
 
     /* As released runs have them. */
     assert_string_equal(entry_words_read("1 register at S2: SEP000000000001").node, "S2");
+    assert_string_equal(read_back(COMMAND_FORWARD, "").forward, "off");
     assert_string_equal(entry_words_read("calls to 1001 go to 7, etc.").forward, "7");
 }

@@ -1,0 +1,16 @@
+/* ending_raft: the ending of a run in a cluster that has only Raft: its elections, its writes and
+ * reads, and its logs, in words. */
+#ifndef CLUSTER_JUDGE_RECORDING_ENDING_RAFT_H
+#define CLUSTER_JUDGE_RECORDING_ENDING_RAFT_H
+
+#include "cluster/judge/recording/run_figures.h"
+
+#include <jansson.h>
+
+#define ENDING_RAFT_ROWS_MAX 40 /* of a part; those in the middle are then left out */
+
+/* A list of parts, each with a "title" and "rows" of a "label" and a "text". A new reference; NULL
+ * for any other cluster. */
+json_t *ending_raft_json(const struct run_figures *f);
+
+#endif

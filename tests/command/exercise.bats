@@ -1,0 +1,180 @@
+#!/usr/bin/env bats
+# Exercises: files that have only servers or logs, and steps. Their answers are in Raft's words.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    EXERCISES=$PWD/tests/sim/exercises
+    cd "$BATS_TEST_TMPDIR" || return
+}
+
+teardown() {
+    "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
+}
+
+# file LINE...: write mine.yaml.
+file() { printf '%s\n' "$@" >mine.yaml; }
+play() { "$REHOME" scenario run "${1:-./mine.yaml}" --backend sim --quiet "${@:2}"; }
+
+# refused WORDS LINE...: such a file is refused with these words, and with its place.
+refused() {
+    file "${@:2}"
+    run -78 play
+    [[ "$output" == *"mine.yaml:"[0-9]*"$1"* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: the paper's figures and the usual questions get the textbook's answers" {
+    run -0 "$EXERCISES/run" 3
+    [ "$output" = "12 exercises with 3 seeds each, 0 wrong" ]
+}
+
+# bats test_tags=computes,long
+@test "exercise: the answers hold for 100 seeds" {
+    run -0 "$EXERCISES/run" 100
+    [ "$output" = "12 exercises with 100 seeds each, 0 wrong" ]
+}
+
+# bats test_tags=main
+@test "exercise: the ending and the report tell the elections, the requests and the logs, and no phone" {
+    run -0 play "$EXERCISES/longest-log.yaml"
+    [[ "$output" == "longest-log: pass"*"term 4  S1 loses with 1 of 3 votes: S1"*"S2, S3 say no: my log ends in a later term"* ]]
+    [[ "$output" == *"S1 follower  [1, 3, 5, 5] commit 4, entries 2-3 overwritten"* ]]
+
+    run -0 play "$EXERCISES/deposed-leader.yaml" --report run
+    [[ "$output" == *"S1 loses each time, as it reaches no majority"* ]]
+    [[ "$output" == *"local read of 1001: 21, which is stale"*"linearizable read of 1001: refused"*"Reads: 1 of 2 stale, 1 refused."* ]]
+    [[ "$output" != *phone* && "$output" != *warning* ]]
+    grep -q '<td>local read of 1001: 21, which is stale' run/report.html
+
+    "$REHOME" check run --json | jq_true '.raft.operations[2].stale and all(.checks[]; .id | test("LIVE|HOME|TCD") | not)'
+}
+
+# bats test_tags=computes
+@test "exercise: a broken safety property or a wrong expectation fails" {
+    file 'logs: [{node: S1, terms: [1, 2]}, {node: S2, terms: [1, 3]}, {node: S3, terms: [1]}]' 'raft_bug: counts-old-terms' 'when:' \
+        '  - {step: break, target: S2}' '  - {step: time_out, target: S1}' '  - {step: until, text: S1 commits up to entry 2}' \
+        '  - {step: drop, sides: S1 / S3}' '  - {step: break, target: S1}' '  - {step: heal, target: S2}' '  - {step: time_out, target: S2}'
+    run -1 play ./mine.yaml --json
+    jq_true 'any(.checks[]; .id == "LEADER-COMPLETENESS" and .verdict == "fail")' <<<"$output"
+
+    file 'servers: 3' 'when: [{step: write, target: S1, value: 1}, {step: read, target: S2, read: local, value: 1}]'
+    run -1 play
+    [[ "$output" == *'gave `off`, and not `1`'* ]]
+
+    sed -i 's/read: local, //' mine.yaml
+    play ./mine.yaml --json | jq_true 'any(.checks[]; .id == "REG-3" and .verdict == "pass" and .cases.judged == 1)'
+}
+
+# bats test_tags=computes
+@test "exercise: one to seven servers all vote, and one without a log of its own is in the highest term" {
+    for n in 1 2 4 7; do
+        file "servers: $n" 'when: [{step: write, target: leader, number: 7, value: x}, {step: read, target: S1, value: x}]'
+        play ./mine.yaml --json | jq_true --argjson n $n '.verdict == "pass" and (.raft.elections[0].votes | length) == $n'
+    done
+
+    file 'servers: 3' 'logs: [{node: S1, terms: [1, 2, 2]}]' 'when: [{step: time_out, target: S2}]'
+    play ./mine.yaml --json | jq_true '.raft | .elections[0].term == 3 and .logs[0].overwritten == [2, 3]'
+}
+
+# bats test_tags=computes
+@test "exercise: it keeps its servers and its raft section when it is printed, swept, or has a list of faults" {
+    "$REHOME" sim --scenario "$EXERCISES/pre-vote.yaml" --print >printed.yaml
+    [ "$(play "$EXERCISES/pre-vote.yaml" --json | jq .raft)" = "$(play ./printed.yaml --json | jq .raft)" ]
+
+    file 'servers: 3' 'raft: {pre_vote: true}' 'reads: 20' 'read: local' 'faults: [{at: 0s, for: 2s, fault: partition, sides: leader / rest}]'
+    play ./mine.yaml --json --report run | jq_true '.verdict == "pass" and (.ending.cost | test("Reads: [1-9][0-9]* of"))'
+    play run/played.yaml --json | jq_true '.verdict == "pass" and .raft.pre_votes != []'
+
+    "$REHOME" sweep ./mine.yaml --vary servers=3,5 --vary raft.election_timeout=150ms,600ms --seeds 1..2 --jobs 1 --quiet --json >rows.json
+    jq_true '.rows | length == 4 and all(.failed == 0) and .[2].figures.elect_ms.mean > 2 * .[0].figures.elect_ms.mean' <rows.json
+    run -64 "$REHOME" sweep ./mine.yaml --vary profile=srnd --seeds 1
+    [[ "$output" == *"an exercise has no setting 'profile'"* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: mistakes are refused with their place" {
+    steps='when: [{step: time_out, target: S1}]'
+    refused "or \`servers: 3\`" "$steps"
+    refused "at least one server" 'servers: 0' "$steps"
+    refused "at most 7 can vote" 'servers: 8' "$steps"
+    refused "both 'topology' and 'servers'" 'servers: 3' 'topology: lesson-three' "$steps"
+    refused "both 'topology' and 'raft'" 'topology: lesson-three' 'raft: {pre_vote: true}' "$steps"
+    refused "did you mean 'pre_vote'" 'servers: 3' 'raft: {prevote: true}' "$steps"
+    refused "heartbeat '5' has no unit" 'servers: 3' 'raft: {heartbeat: 5}' "$steps"
+    refused "no process or role 'S4'" 'servers: 3' 'when: [{step: time_out, target: S4}]'
+    refused "needs within" 'servers: 3' 'when: [{step: look_on}]'
+    refused "needs text" 'servers: 3' 'when: [{step: until}]'
+    refused "'leader' is reserved" 'logs: [{node: leader, terms: [1]}]'
+    refused "'a' and 'A' are the same name" 'logs: [{node: a, terms: [1]}, {node: A, terms: [1]}]'
+    refused "'1' cannot be the name" 'logs: [{node: 1, terms: [1]}]'
+}
+
+# bats test_tags=computes
+@test "exercise: on a topology too, the first step meets the given logs, and steps need no frame" {
+    { echo 'topology: lesson-seven'; cat "$EXERCISES/figure-7.yaml"; } >mine.yaml
+    run -0 play ./mine.yaml --report run
+    "$REHOME" raft trace --run run --tail 5000 >trace.txt
+    [[ "$(grep -m1 -E 'has a majority|times out' trace.txt)" == *"f    times out"* ]]
+    [[ "$(grep -m1 'has a majority' trace.txt)" =~ \ [acd]\ +has ]]
+
+    file 'topology: classroom' 'when: [{step: write, target: sub1, number: 1005, value: 1006}, {step: read, target: sub2, value: 1006}]'
+    run -0 play
+    [[ "$output" == "mine: pass"*"Reads: 0 of 1 stale, 0 refused."* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
+    file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
+    play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'
+
+    printf '%s\n' 'reads: 20' 'read: local' >>mine.yaml
+    run -0 play ./mine.yaml --report run
+    [[ "$output" =~ reads\ +([1-9][0-9]*)\ of\ [0-9]+\ stale,\ [0-9]+\ refused.*phones ]]
+    grep -q "Stale reads: ${BASH_REMATCH[1]}\b" run/report.html
+}
+
+# bats test_tags=computes
+@test "exercise: raft log shows a recorded log at any moment, also of a server that is down, and a deletion as one" {
+    play "$EXERCISES/figure-8-d.yaml" --json --report run >verdict.json
+    terms() { "$REHOME" raft log "$@" --run run --json | jq -c '[.entries[].term]'; }
+    [ "$(terms S1 --at 20ms)" = '[1,2,4]' ]
+    [ "$(terms S1)" = "$(jq -c '.raft.logs[0].terms' verdict.json)" ]
+    [ "$(terms leader --tail 1)" = '[5]' ]
+
+    file 'servers: 3' 'when: [{step: write, target: S1, value: 21}, {step: write, target: S1, value: off}]'
+    play ./mine.yaml --report run
+    run -0 "$REHOME" raft log --run run
+    [[ "$output" == *"calls to 1001 go to 21"*"the forward of 1001 is deleted"* ]]
+
+    "$REHOME" events --run run --kind forward_answered --json | jq_true '[.events[] | [.index, .epoch]] == [[3, 3], [4, 4]]'
+    run -64 "$REHOME" raft snapshot --run run
+    [[ "$output" == *"a recorded run can only be read"* ]]
+}
+
+@test "exercise: a file without logs plays on real processes" {
+    rehome_daemons
+    "$REHOME" scenario run "$EXERCISES/successor.yaml" --quiet --json >verdict.json
+    jq_true '.verdict == "pass" and ([.raft.operations[].value] == ["21", "21"])' <verdict.json
+    jq_true '.raft.logs | .[0].state == "down" and .[1].terms == .[2].terms and any(.state == "leader")' <verdict.json
+
+    run -64 "$REHOME" scenario run "$EXERCISES/figure-7.yaml"
+    [[ "$output" == *"only in the simulation"* ]]
+}
+
+@test "exercise: --node takes a role, and servers alone take any number" {
+    rehome_daemons
+    printf '%s\n' 'name: bare' 'nodes:' '  - {name: S1, role: publisher, host: 1, services: []}' \
+        '  - {name: S2, role: subscriber, host: 2, services: []}' >bare.yaml
+    "$REHOME" up --topology bare.yaml --quiet
+    "$REHOME" forward 42 43 --node follower --quiet
+
+    "$REHOME" forward 42 --node follower --read linearizable --json >read.json
+    jq_true '.forwards == {"42": "43"}' <read.json
+    "$REHOME" raft --json | jq_true --slurpfile read read.json '.leader != $read[0].node'
+
+    run -69 "$REHOME" forward 42 --node pg:active
+    [[ "$output" == *"no process is pg:active"* ]]
+}
