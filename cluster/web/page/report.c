@@ -15,6 +15,7 @@
 #include "cluster/web/page/report_sip.h"
 #include "cluster/web/page/report_tiles.h"
 #include "node/base/plural.h"
+#include "node/base/raft_only.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -47,8 +48,10 @@ static void head(FILE *f, const struct judged *j)
     /* Cut the stamp to "2026-11-23 20:15:00". */
     stamp[19] = '\0';
     stamp[10] = ' ';
-    page_printf(f, "%u phones, gateways and dialled numbers · profile %s · seed %llu · %s UTC · %s",
-                topology_devices(h->topology), h->topology->timers.profile,
+    if (!raft_only(h->topology)) {
+        page_printf(f, "%u phones, gateways and dialled numbers · ", topology_devices(h->topology));
+    }
+    page_printf(f, "profile %s · seed %llu · %s UTC · %s", h->topology->timers.profile,
                 (unsigned long long)j->seed, stamp, page_time(h->end_us - h->begin_us, length));
     fputs("</p>", f);
 }
@@ -457,6 +460,18 @@ static void foot(FILE *f)
     fputc('\n', f);
 }
 
+/* For a cluster without phones. */
+static void raft_sections(FILE *f, const struct judged *j)
+{
+    (void)report_ending_write(f, j);
+    report_requests_write(f, j);
+    report_replication_write(f, j, "Replication");
+    report_programs_write(f, j);
+    checks(f, j);
+    processes(f, j);
+    clocks(f, j);
+}
+
 static void sections(FILE *f, const struct judged *j)
 {
     const bool has_tiles = report_ending_write(f, j);
@@ -514,7 +529,11 @@ enum err report_write(const struct judged *j, const char *path)
     }
 
     head(f, j);
-    sections(f, j);
+    if (raft_only(j->run.history.topology)) {
+        raft_sections(f, j);
+    } else {
+        sections(f, j);
+    }
     foot(f);
 
     bool good = ferror(f) == 0;

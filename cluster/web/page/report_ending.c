@@ -42,6 +42,25 @@ static void put_lesson(FILE *f, const json_t *lesson)
     put_between(f, "<p class=cost><b>", json_text_at(lesson, "note"), "</b></p>");
 }
 
+static void put_raft(FILE *f, const json_t *parts)
+{
+    for (size_t i = 0; i < json_array_size(parts); i++) {
+        const json_t *part = json_array_get(parts, i);
+        const json_t *rows = json_object_get(part, "rows");
+        put_between(f, "<section><h2>", json_text_at(part, "title"), "</h2>");
+
+        fputs("<table>", f);
+        for (size_t k = 0; k < json_array_size(rows); k++) {
+            fputs("<tr><td class=\"id label\">", f);
+            page_text(f, json_text_at(json_array_get(rows, k), "label"));
+            fputs("</td><td>", f);
+            page_text(f, json_text_at(json_array_get(rows, k), "text"));
+            fputs("</td></tr>", f);
+        }
+        fputs("</table></section>", f);
+    }
+}
+
 /* The tiles have the figures, so the whole summary appears only on request. */
 static void put_folded_cost(FILE *f, const json_t *ending)
 {
@@ -58,8 +77,9 @@ bool report_ending_write(FILE *f, const struct judged *j)
     const json_t *reasons = json_object_get(ending, "reasons");
     const json_t *programs = json_object_get(ending, "programs");
     const json_t *lesson = json_object_get(ending, "lesson");
+    const json_t *raft = json_object_get(ending, "raft");
     const char *word = check_verdict_text(j->verdict);
-    const bool has_tiles = lesson == NULL && j->figures.effects.faults_n > 0;
+    const bool has_tiles = lesson == NULL && raft == NULL && j->figures.effects.faults_n > 0;
 
     fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div class=ending>", word,
             word);
@@ -85,6 +105,7 @@ bool report_ending_write(FILE *f, const struct judged *j)
     put_between(f, "<p class=sub>", json_text_at(ending, "checks"),
                 " <a href=\"#checks\">List them</a></p>");
     fputs("</div></section>", f);
+    put_raft(f, raft);
 
     json_decref(ending);
     return has_tiles;

@@ -40,7 +40,7 @@ function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
   const starts = timeline.moments[0]?.standings.includes("absent");
   const first = starts ? timeline.moments.findIndex((m) => sum(m.phones) > 0) : 0;
   const last = timeline.moments.at(-1);
-  const moments = last ? [...timeline.moments.slice(first), { ...last, at_us: FAR }] : [];
+  const moments = last && site.phones.length > 0 ? [...timeline.moments.slice(first), { ...last, at_us: FAR }] : [];
   const below = (m: Moment, node: number) => 100 - (100 * sum(m.phones.slice(0, node))) / total;
   const layer = (node: number, top: (m: Moment) => number) =>
     area<Moment>()
@@ -120,7 +120,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   return (
     <div class={`chart ${site.processes.length > LANES_WITH_NAMES ? "thin" : ""}`}>
       <div class="names">
-        <span>
+        <span style={{ visibility: site.phones.length > 0 ? undefined : "hidden" }}>
           phones by
           <br />
           server; red:

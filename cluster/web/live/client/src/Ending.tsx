@@ -58,6 +58,19 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
       {ending.programs.map((text, i) => (
         <p key={i}>{text}</p>
       ))}
+      {ending.raft?.map(({ title, rows }) => (
+        <Fragment key={title}>
+          <h3>{title}</h3>
+          <div class="findings plain">
+            {rows.map(({ label, text }, i) => (
+              <Fragment key={i}>
+                <b>{label}</b>
+                <span>{text}</span>
+              </Fragment>
+            ))}
+          </div>
+        </Fragment>
+      ))}
       {ending.lesson ? <LessonChecks lesson={ending.lesson} /> : <p class="cost">{ending.cost}</p>}
       <p class="sub">
         {ending.checks} {report("checks", "List them")}

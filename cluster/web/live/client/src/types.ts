@@ -269,6 +269,8 @@ export interface Ending {
   cost: string;
   /** Missing in the verdicts of older releases. */
   checks: string;
+  /** Only of a cluster without phones. */
+  raft?: { title: string; rows: { label: string; text: string }[] }[];
   lesson?: {
     checks: { id: string; title: string; verdict: string; observed: string }[];
     intended: boolean;

@@ -53,7 +53,7 @@ export function Raft(props: FrameProps & { playback: Playback }) {
         <SpaceTime {...props} nodes={nodes} />
       </div>
       <div class="column">
-        <Phone {...props} nodes={nodes} />
+        {props.site.phones.length > 0 && <Phone {...props} nodes={nodes} />}
         <section class="story">
           {playback.traced.value && <h2>In flight</h2>}
           {playback.traced.value && <InFlight {...props} />}
