@@ -612,7 +612,7 @@ int command_forward(const struct options *o, struct view *s)
 {
     const struct topology *t = &s->cluster.topology;
     const char *number = o->args_n > 0 ? o->args[0] : NULL;
-    if (number != NULL && raft_only(t)) {
+    if (number != NULL && raft_only(t) && strchr(number, '=') == NULL) {
         check_number(number);
     } else if (number != NULL && !device_id_some(topology_number(t, number))) {
         return no_such_number("number", number, t);

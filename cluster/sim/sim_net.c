@@ -491,6 +491,18 @@ void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, u
     try_later(net, c, 0);
 }
 
+void sim_net_redial(struct sim_net *net, struct proc_id to, int64_t us)
+{
+    for (size_t i = 0; i < net->list_n; i++) {
+        struct conn *c = net->list[i];
+        if (proc_id_eq(c->ends[LISTENER], to) && c->dialled && !c->open[DIALLER]) {
+            c->dial++;
+            c->retry_us = RETRY_MIN_US;
+            try_later(net, c, us);
+        }
+    }
+}
+
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                      bool linger)
 {

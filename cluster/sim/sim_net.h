@@ -89,6 +89,8 @@ bool sim_net_answers(const struct sim_net *net, struct proc_id proc);
 
 void sim_net_listen(struct sim_net *net, struct proc_id proc, uint32_t link, bool on);
 void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link);
+/* All who wait to dial the process again do so after `us`. */
+void sim_net_redial(struct sim_net *net, struct proc_id to, int64_t us);
 /* Close the connection and stop redialling. With `linger`, data already sent still arrives. */
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                      bool linger);

@@ -28,13 +28,13 @@ refused() {
 # bats test_tags=computes
 @test "exercise: the paper's figures and the usual questions get the textbook's answers" {
     run -0 "$EXERCISES/run" 3
-    [ "$output" = "12 exercises with 3 seeds each, 0 wrong" ]
+    [ "$output" = "13 exercises with 3 seeds each, 0 wrong" ]
 }
 
 # bats test_tags=computes,long
 @test "exercise: the answers hold for 100 seeds" {
     run -0 "$EXERCISES/run" 100
-    [ "$output" = "12 exercises with 100 seeds each, 0 wrong" ]
+    [ "$output" = "13 exercises with 100 seeds each, 0 wrong" ]
 }
 
 # bats test_tags=main
@@ -105,6 +105,11 @@ refused() {
     refused "did you mean 'pre_vote'" 'servers: 3' 'raft: {prevote: true}' "$steps"
     refused "heartbeat '5' has no unit" 'servers: 3' 'raft: {heartbeat: 5}' "$steps"
     refused "no process or role 'S4'" 'servers: 3' 'when: [{step: time_out, target: S4}]'
+    refused "'a=b' cannot be a number" 'servers: 3' 'when: [{step: read, target: S1, number: a=b}]'
+    refused "write \`break\`" 'servers: 3' 'when: [{step: crash, target: S1}]'
+    refused "write \`heal\`" 'servers: 3' 'when: [{step: restart, target: S1}]'
+    refused "did you mean 'servers'" 'server: 3' 'steps: []'
+    [[ "$output" != *"the file has no"* ]]
     refused "needs within" 'servers: 3' 'when: [{step: look_on}]'
     refused "needs text" 'servers: 3' 'when: [{step: until}]'
     refused "'leader' is reserved" 'logs: [{node: leader, terms: [1]}]'

@@ -22,6 +22,7 @@
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/config/topology_file.h"
 
 #include <stdio.h>
@@ -33,6 +34,7 @@
 #define DELAY_MIN  60 /* network delay, in microseconds */
 #define DELAY_MAX  300
 #define BEGIN_MS   1
+#define REDIAL_US  1000
 #define CONNECT_MS 5 /* by then, servers that start together are connected */
 
 struct scenario_sim {
@@ -245,6 +247,12 @@ static int undo(void *context, const struct scenario_fault *f)
     }
 
     sim_world_heal(s->world, &fault);
+
+    /* The next step of an exercise counts on this server, and the others may not dial it for as
+     * long as an election timeout. */
+    if (raft_only(&s->cluster.topology) && s->options->scenario->exact) {
+        sim_net_redial(sim_world_net(s->world), f->target, REDIAL_US);
+    }
     return OUTCOME_DONE;
 }
 

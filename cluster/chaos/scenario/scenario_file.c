@@ -560,13 +560,29 @@ static bool may_omit_frame(struct yaml_file *f)
     return false;
 }
 
+static enum err read_fields(struct yaml_file *f, bool is_short, void **ret_data)
+{
+    if (is_short) {
+        scenario_steps_judge_words(f);
+        return f->faults == 0 ? yaml_schema_read(f, &short_schema, ret_data) : ERR_INVALID;
+    }
+
+    /* It may be a short file with a misspelt key. The keys that it then lacks would mislead. */
+    if (!has_key(f, "name")) {
+        TRY(yaml_schema_read(f, &short_schema, ret_data));
+        yaml_schema_free(&short_schema, *ret_data);
+        *ret_data = NULL;
+    }
+    return yaml_schema_read(f, &scenario_schema, ret_data);
+}
+
 static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret)
 {
     void *data = NULL;
     enum err err = opened;
     const bool is_short = err == ERR_OK && may_omit_frame(f);
     if (err == ERR_OK) {
-        err = yaml_schema_read(f, is_short ? &short_schema : &scenario_schema, &data);
+        err = read_fields(f, is_short, &data);
     }
     if (err == ERR_OK) {
         note_given(f, data);

@@ -10,6 +10,7 @@
 #include "cluster/terminal/text.h"
 #include "node/base/ingress.h"
 #include "node/base/raft_only.h"
+#include "node/base/workload_key.h"
 #include "node/config/topology_file.h"
 #include "node/config/yaml_file.h"
 
@@ -132,6 +133,15 @@ static void judge_fault(struct fit *f, uint32_t i)
     }
 }
 
+/* Servers without phones take any word for a number, but their events need these. */
+static void judge_key(struct fit *f, const char *phase, uint32_t i, const char *number)
+{
+    if (strchr(number, '=') != NULL || workload_key_is(number)) {
+        yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].number", phase, i),
+                           "for example 7 or x", "'%s' cannot be a number", number);
+    }
+}
+
 static void judge_steps(struct fit *f, const char *phase, const struct scenario_step *steps,
                         uint32_t n)
 {
@@ -143,8 +153,10 @@ static void judge_steps(struct fit *f, const char *phase, const struct scenario_
                              strcmp(step->target, SCENARIO_ITS_BACKUP) == 0;
         judge_whom(f, phase, i, derived ? "" : step->target, step->sides);
 
-        if (step->number[0] != '\0' && !raft_only(f->topology) &&
-            !device_id_some(topology_number(f->topology, step->number))) {
+        if (raft_only(f->topology)) {
+            judge_key(f, phase, i, step->number);
+        } else if (step->number[0] != '\0' &&
+                   !device_id_some(topology_number(f->topology, step->number))) {
             yaml_file_complain(&f->file, yaml_file_at(&f->file, "%s[%u].number", phase, i),
                                "take the number of one of its `phones`",
                                "there is no number '%s' in the topology '%s'", step->number,

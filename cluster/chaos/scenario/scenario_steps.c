@@ -152,7 +152,9 @@ static void judge_key(const struct place *p, const char *key, bool may, bool mus
     const char *word = scenario_steps_word(p->step);
     const bool present = node_of(p, key) != yaml_file_at(p->file, "%s[%u]", p->list, p->i);
     if (present && !may) {
-        yaml_file_complain(p->file, node_of(p, key), "leave it out",
+        const bool means_heal = p->step->step == SCENARIO_RESTART && strcmp(key, "target") == 0;
+        yaml_file_complain(p->file, node_of(p, key),
+                           means_heal ? "to start a process again, write `heal`" : "leave it out",
                            "the step %s takes no field '%s'", word, key);
     } else if (!present && must) {
         yaml_file_complain(p->file, node_of(p, key), NULL, "the step %s needs %s", word, key);
@@ -355,6 +357,29 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
         needs->cuts = needs->cuts || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP;
         needs->simulation = needs->simulation || actions || scenario_is_tampering(step) ||
                             step->step == SCENARIO_UNTIL || step->step == SCENARIO_RECOVER;
+    }
+}
+
+void scenario_steps_judge_words(struct yaml_file *f)
+{
+    static const char *const others[][2] = {
+        {"crash", "write `break`"},    {"kill", "write `break`"},   {"stop", "write `break`"},
+        {"partition", "write `cut`"},  {"isolate", "write `cut`"},  {"start", "write `heal`"},
+        {"elect", "write `time_out`"}, {"wait", "write `look_on`"}, {"sleep", "write `look_on`"}};
+
+    const yaml_node_t *list = yaml_file_at(f, "when");
+    if (list->type != YAML_SEQUENCE_NODE) {
+        return;
+    }
+
+    const ptrdiff_t n = list->data.sequence.items.top - list->data.sequence.items.start;
+    for (uint32_t i = 0; i < n; i++) {
+        const yaml_node_t *at = yaml_file_at(f, "when[%u].step", i);
+        for (size_t k = 0; k < COUNT(others); k++) {
+            if (strcmp(yaml_file_scalar(at), others[k][0]) == 0) {
+                yaml_file_complain(f, at, others[k][1], "there is no step '%s'", others[k][0]);
+            }
+        }
     }
 }
 

@@ -16,6 +16,9 @@ struct scenario_steps_needs {
     bool cuts, simulation;
 };
 
+/* Complain about steps under `when` that have the usual word for a step of another name. Call it
+ * before the schema, which could only suggest a similar spelling. */
+void scenario_steps_judge_words(struct yaml_file *f);
 /* Complain about errors that the schema cannot express. */
 struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s);
 const char *scenario_steps_word(const struct scenario_step *step);

@@ -34,6 +34,8 @@ def answers: [.operations[] | [.kind, .node, .outcome, .value, .stale]];
     answers == [["write", "S1", "unknown", "21", false], ["write", "S3", "ok", "22", false], ["read", "S1", "ok", "22", false]]
     and agree and [.logs[].overwritten[0]] == [3, 3, null, null, null]),
   "successor": (winners == ["S1", "S3"] and answers[1:] == [["read", "S2", "ok", "21", false]]),
+  "restarted-voter": (
+    [.elections[] | [.term, .votes]] == [[2, ["S1", "S2", "S3"]], [3, ["S2", "S3"]]] and answers[1][3] == "21"),
   "split-vote": (
     [.elections[] | select(.term == 2) | [.won, .votes, (refusals("voted") | length)]] == [[false, ["S1", "S2"], 2], [false, ["S3", "S4"], 2]]
     and (winners | length > 0) and agree),
