@@ -77,6 +77,9 @@ static void write_refused(FILE *f, const struct judged *j)
     const struct request *read = &j->figures.client.refused;
     const char *why = reason_meaning(read->reason); /* its advice follows a semicolon */
     char time[PAGE_TIME_LEN];
+    if (read->reason == REASON_NO_QUORUM) {
+        why = "it reached no leader with a majority"; /* a read needs no lease */
+    }
 
     fputs("<p><b>The first refused read.</b> ", f);
     page_printf(f, "At %+.3f s, a %s read of %s at %s got no value, after %s: %.*s.",

@@ -1,11 +1,12 @@
-// A run over time: the phones per node, one lane per process, and the faults as bands over both.
+// A run over time: the phones per node or else the leaders, one lane per process, and the faults as bands over both.
 import { scaleLinear } from "d3-scale";
 import { area, curveStepAfter } from "d3-shape";
 import { useMemo } from "preact/hooks";
 import { type Playback, SECOND } from "./playback";
+import { termColour } from "./raft/nodes";
 import { route } from "./route";
-import type { FrameProps, Moment, Site, Timeline } from "./types";
-import { clock, colourOf, ticksOf, toneOf } from "./words";
+import type { Frame, FrameProps, Moment, Site, Timeline } from "./types";
+import { clock, colourOf, isRaftOnly, ticksOf, toneOf } from "./words";
 
 const WIDTH = 1000;
 /** More processes get thin lanes, whose names are in their tooltips. */
@@ -25,13 +26,14 @@ function spansOf(moments: Moment[], index: number) {
 interface PlotProps {
   site: Site;
   timeline: Timeline;
+  terms: Frame["terms"];
   from: number;
   until: number;
   end: number;
   lanes: boolean;
 }
 
-function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
+function Plot({ site, timeline, terms, from, until, end, lanes }: PlotProps) {
   const scale = scaleLinear([from, until], [0, WIDTH]).clamp(true);
   const x = (us: number) => scale(Math.min(us, end));
   const place = (a: number, b: number) => ({ left: `${x(a) / 10}%`, width: `${(x(b) - x(a)) / 10}%` });
@@ -40,7 +42,7 @@ function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
   const starts = timeline.moments[0]?.standings.includes("absent");
   const first = starts ? timeline.moments.findIndex((m) => sum(m.phones) > 0) : 0;
   const last = timeline.moments.at(-1);
-  const moments = last && site.phones.length > 0 ? [...timeline.moments.slice(first), { ...last, at_us: FAR }] : [];
+  const moments = last ? [...timeline.moments.slice(first), { ...last, at_us: FAR }] : [];
   const below = (m: Moment, node: number) => 100 - (100 * sum(m.phones.slice(0, node))) / total;
   const layer = (node: number, top: (m: Moment) => number) =>
     area<Moment>()
@@ -50,12 +52,26 @@ function Plot({ site, timeline, from, until, end, lanes }: PlotProps) {
       .y1(top)(moments) ?? "";
   return (
     <>
-      <svg viewBox={`0 0 ${WIDTH} 100`} preserveAspectRatio="none" aria-hidden="true">
-        {last?.phones.map((_, node) => (
-          <path key={node} fill={colourOf(node)} d={layer(node, (m) => below(m, node + 1))} />
-        ))}
-        <path fill="var(--fail)" d={layer(Infinity, (m) => (100 * (m.absent ?? 0)) / total)} />
-      </svg>
+      {isRaftOnly(site) ? (
+        <div class="reigns">
+          {terms.map(({ term, at_us, leader }, i) => (
+            <b
+              key={term}
+              style={{ ...place(at_us, terms[i + 1]?.at_us ?? FAR), background: termColour(term) }}
+              title={`${leader} won term ${term}`}
+            >
+              {leader}, term {term}
+            </b>
+          ))}
+        </div>
+      ) : (
+        <svg viewBox={`0 0 ${WIDTH} 100`} preserveAspectRatio="none" aria-hidden="true">
+          {last?.phones.map((_, node) => (
+            <path key={node} fill={colourOf(node)} d={layer(node, (m) => below(m, node + 1))} />
+          ))}
+          <path fill="var(--fail)" d={layer(Infinity, (m) => (100 * (m.absent ?? 0)) / total)} />
+        </svg>
+      )}
       {lanes &&
         site.processes.map(
           (m, index) =>
@@ -104,9 +120,10 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   const end = Math.min(playback.head.value?.read_us ?? 0, until);
   const grain = Math.min((until - from) / 100, SECOND / 5);
   const step = 2 ** Math.floor(Math.log2(grain));
+  const terms = playback.head.value?.terms ?? [];
   const plot = useMemo(
-    () => <Plot {...{ site, timeline, from, until, end, lanes }} />,
-    [timeline, lanes, ...[from, until, end].map((us) => Math.floor(us / step))],
+    () => <Plot {...{ site, timeline, terms, from, until, end, lanes }} />,
+    [timeline, terms.at(-1)?.at_us, lanes, ...[from, until, end].map((us) => Math.floor(us / step))],
   );
   const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
@@ -120,13 +137,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   return (
     <div class={`chart ${site.processes.length > LANES_WITH_NAMES ? "thin" : ""}`}>
       <div class="names">
-        <span style={{ visibility: site.phones.length > 0 ? undefined : "hidden" }}>
-          phones by
-          <br />
-          server; red:
-          <br />
-          no service
-        </span>
+        <span>{isRaftOnly(site) ? "who won\nthe latest\nelection" : "phones by\nserver; red:\nno service"}</span>
         {lanes &&
           site.processes.map(
             (m, i) =>

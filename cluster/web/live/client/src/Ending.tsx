@@ -22,6 +22,20 @@ export function LessonChecks({ lesson }: { lesson: NonNullable<Ending["lesson"]>
   );
 }
 
+function RaftPart({ title, rows }: NonNullable<Ending["raft"]>[0]) {
+  return (
+    <div class="story-part">
+      <h3>{title}</h3>
+      {rows.map((row, i) => (
+        <Fragment key={i}>
+          <b>{row.label}</b>
+          <span>{row.text}</span>
+        </Fragment>
+      ))}
+    </div>
+  );
+}
+
 /** Without `run`, as in a replay file, there is no report to link to, and the caller lists the checks. */
 export function Told({ ending, run }: { ending: Ending; run?: string }) {
   const report = (anchor: string, label: string) =>
@@ -58,18 +72,8 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
       {ending.programs.map((text, i) => (
         <p key={i}>{text}</p>
       ))}
-      {ending.raft?.map(({ title, rows }) => (
-        <Fragment key={title}>
-          <h3>{title}</h3>
-          <div class="findings plain">
-            {rows.map(({ label, text }, i) => (
-              <Fragment key={i}>
-                <b>{label}</b>
-                <span>{text}</span>
-              </Fragment>
-            ))}
-          </div>
-        </Fragment>
+      {ending.raft?.map((part) => (
+        <RaftPart key={part.title} {...part} />
       ))}
       {ending.lesson ? <LessonChecks lesson={ending.lesson} /> : <p class="cost">{ending.cost}</p>}
       <p class="sub">

@@ -23,7 +23,7 @@ import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
 import type { Session } from "./types";
 import { Judged } from "./Verdict";
-import { count } from "./words";
+import { count, isRaftOnly } from "./words";
 
 const VIEWS = {
   cluster: "Cluster",
@@ -38,6 +38,7 @@ const showHelp = () => document.querySelector("dialog")?.showModal();
 function hasView(view: string, playback: Playback | null): boolean {
   if (view === "runs") return !isReplay;
   if (view === "verdict") return isReplay || !!playback?.simulated;
+  if (isRaftOnly(playback?.site.value)) return view === "raft" || view === "replication";
   return playback !== null;
 }
 
@@ -46,7 +47,7 @@ function viewOf(playback: Playback | null): string {
   const { view } = route.value;
   if (!playback) return "runs";
   if (view && (view === "compare" || hasView(view, playback))) return view;
-  return playback.simulated || playback.traced.value ? "raft" : "cluster";
+  return playback.simulated || playback.traced.value || isRaftOnly(playback.site.value) ? "raft" : "cluster";
 }
 
 /** A lesson has the screen to itself if it names its panels, until the user takes over. */

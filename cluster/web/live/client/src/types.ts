@@ -267,10 +267,10 @@ export interface Ending {
   also: string;
   programs: string[];
   cost: string;
+  /** Only of a cluster without phones: its elections, its writes and reads, and its logs. */
+  raft?: { title: string; rows: { label: string; text: string }[] }[];
   /** Missing in the verdicts of older releases. */
   checks: string;
-  /** Only of a cluster without phones. */
-  raft?: { title: string; rows: { label: string; text: string }[] }[];
   lesson?: {
     checks: { id: string; title: string; verdict: string; observed: string }[];
     intended: boolean;

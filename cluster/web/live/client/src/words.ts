@@ -1,5 +1,5 @@
 // Formats numbers, times and states for display.
-import type { Frame } from "./types";
+import type { Frame, Site } from "./types";
 
 export const number = (n: number) => n.toLocaleString("en");
 export const count = (n: number, noun: string) => `${number(n)} ${noun}${n === 1 ? "" : "s"}`;
@@ -32,6 +32,9 @@ export function ticksOf(frame: Frame, from: number, until: number, most: number)
     ticks.push({ us, text: clock(frame, us, step < 1e6 ? 1 : 0) });
   return ticks;
 }
+
+/** The cluster of an exercise has servers and nothing else. */
+export const isRaftOnly = (site?: Site | null) => site?.phones.length === 0;
 
 export const isGone = (standing: string) => ["down", "hung", "unreachable"].includes(standing);
 

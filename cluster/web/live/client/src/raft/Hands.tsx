@@ -7,7 +7,7 @@ import { Cuts, nothingToStart } from "../Panel";
 import type { Playback } from "../playback";
 import { act } from "../simulation";
 import type { FrameProps, Message } from "../types";
-import { duration } from "../words";
+import { duration, isRaftOnly } from "../words";
 import { fateOf, inFlight, isRead, kindOf, nameOf } from "./flight";
 import { chosen, type Node, nodesOf } from "./nodes";
 
@@ -88,6 +88,8 @@ function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
     <>
       <div class="actions">
         {button("Kill", ["kill", name, "--how", "crash", "--no-wait"], node.role === "down" && stopped)}
+        {/* Other sites have this button in the view Cluster. */}
+        {isRaftOnly(site) && button("Hang", ["kill", name, "--how", "hang", "--no-wait"], stopped)}
         {button(
           node.isolated && !node.stopped ? "Reconnect" : "Restart",
           ["start", name, "--no-wait"],

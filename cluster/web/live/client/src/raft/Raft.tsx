@@ -4,7 +4,7 @@ import { Action, whyNot } from "../Action";
 import { News } from "../News";
 import type { Playback } from "../playback";
 import type { FrameProps } from "../types";
-import { duration } from "../words";
+import { duration, isRaftOnly } from "../words";
 import { Hands, InFlight } from "./Hands";
 import { Logs } from "./Logs";
 import { nodesOf } from "./nodes";
@@ -53,7 +53,7 @@ export function Raft(props: FrameProps & { playback: Playback }) {
         <SpaceTime {...props} nodes={nodes} />
       </div>
       <div class="column">
-        {props.site.phones.length > 0 && <Phone {...props} nodes={nodes} />}
+        {!isRaftOnly(props.site) && <Phone {...props} nodes={nodes} />}
         <section class="story">
           {playback.traced.value && <h2>In flight</h2>}
           {playback.traced.value && <InFlight {...props} />}
