@@ -58,7 +58,7 @@ static void note_refused(struct client_figures *c, const struct request *read)
 
     c->refused = *read;
     free(c->at_refused.at);
-    c->at_refused.n = 0;
+    c->at_refused = (struct client_figures_excerpt){.n = 0};
     begin_excerpt(&c->at_refused, &c->log, (size_t)(read - c->log.at));
 }
 
