@@ -58,11 +58,11 @@ rehome_library(sim
         sim_members.c
         sim_merge.c
         sim_message.c
-        sim_reads.c
         sim_net.c
         sim_net_flight.c
         sim_net_resend.c
         sim_proc.c
+        sim_proc_trace.c
         sim_proc_world.c
         sim_raft.c
         sim_store.c

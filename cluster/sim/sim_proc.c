@@ -2,9 +2,7 @@
 
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_life.h"
-#include "cluster/sim/sim_message.h"
 #include "cluster/sim/sim_proc_parts.h"
-#include "cluster/sim/sim_reads.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
@@ -130,19 +128,6 @@ static void ground_hang_up(void *context, enum link link, struct proc_id peer, b
     sim_net_hang_up(p->shared->net, p->self, peer, link, linger);
 }
 
-static void trace_confirmations(struct sim_proc *p, struct proc_id to,
-                                const struct codec_frame *frame)
-{
-    const struct sim_net_flight sent = sim_net_flight_last(p->shared->net);
-    struct codec_batch batch = {frame->batch, frame->batch + frame->batch_len};
-    struct event e = {
-        .kind = EVENT_CONFIRM_SENT, .peer = to, .value = max(sent.due_us - true_now(p), 0)};
-
-    while (sim_reads_describe_next(&batch, &e)) {
-        trace(p, &e);
-    }
-}
-
 static enum err ground_send(void *context, enum link link, struct proc_id peer, bool dialled,
                             const char *routing, const struct codec_frame *frame)
 {
@@ -150,9 +135,7 @@ static enum err ground_send(void *context, enum link link, struct proc_id peer, 
     (void)routing;
     TRY(sim_net_send(p->shared->net, p->self, peer, link, dialled, frame));
 
-    if (p->shared->raft.trace_messages && link == LINK_MEMBER && frame->batch_len > 0) {
-        trace_confirmations(p, peer, frame);
-    }
+    sim_proc_trace_sent(p, link, frame);
     return ERR_OK;
 }
 
@@ -175,13 +158,7 @@ static void deliver(void *context, enum link link, struct proc_id peer, const st
     struct sim_proc *p = context;
     const struct audit_input input = {p->self, peer, link, msg};
 
-    if (p->shared->raft.trace_messages && link == LINK_MEMBER) {
-        struct event e = {.kind = EVENT_CONFIRM_RECEIVED, .peer = peer};
-        if (sim_reads_describe(msg, &e)) {
-            trace(p, &e);
-        }
-    }
-
+    sim_proc_trace_message(p, peer, msg);
     audit_received(p->shared->audit, &input, p->turn.now);
     p->turn.process->message(p->turn.process->self, p->turn.now, link, peer, msg);
     audit_handled(p->shared->audit, &input);
@@ -292,12 +269,7 @@ static void wake(void *self, void *data, uint64_t number)
 static void receive_raft(struct sim_proc *p, struct proc_id from, const struct sim_packet *packet)
 {
     const struct codec_frame *frame = &packet->frame;
-    if (p->shared->raft.trace_messages) {
-        struct event e = {.kind = EVENT_RAFT_RECEIVED, .peer = from, .epoch = packet->number};
-        sim_message_describe(frame->batch, frame->batch_len, &e);
-        trace(p, &e);
-    }
-
+    sim_proc_trace_packet(p, from, packet);
     sim_life_raft_receive(p->life, p->turn.now, from, frame->batch, frame->batch_len);
 }
 
@@ -531,16 +503,7 @@ static void send_raft(void *context, struct proc_id to, const uint8_t *bytes, si
     struct codec_frame frame = {.kind = CODEC_FRAME_DATA, .batch = bytes, .batch_len = len};
     err_ignore(sim_net_send(p->shared->net, p->self, to, SIM_NET_RAFT, true, &frame),
                "libraft was told that it is not connected, or is going to be");
-
-    const struct sim_net_flight sent = sim_net_flight_last(p->shared->net);
-    if (p->shared->raft.trace_messages && sent.number != 0) {
-        struct event e = {.kind = EVENT_RAFT_SENT,
-                          .peer = to,
-                          .epoch = sent.number,
-                          .value = max(sent.due_us - true_now(p), 0)};
-        sim_message_describe(bytes, len, &e);
-        trace(p, &e);
-    }
+    sim_proc_trace_sent(p, SIM_NET_RAFT, &frame);
 }
 
 static void restore_one(void *context, const struct msg *msg)

@@ -53,4 +53,11 @@ struct sim_proc {
 void sim_proc_world_init(struct sim_proc *p,
                          void (*trace)(void *context, const struct event *event));
 
+/* These trace Raft's messages if the simulation records them: a frame that sim_net_send has just
+ * taken, a packet that arrives for libraft, and a message that arrives for the process. */
+void sim_proc_trace_sent(struct sim_proc *p, uint32_t link, const struct codec_frame *frame);
+void sim_proc_trace_packet(struct sim_proc *p, struct proc_id from,
+                           const struct sim_packet *packet);
+void sim_proc_trace_message(struct sim_proc *p, struct proc_id from, const struct msg *msg);
+
 #endif
