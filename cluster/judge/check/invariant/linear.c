@@ -8,7 +8,7 @@
 #include <string.h>
 
 #define SLOTS       (2 * LINEAR_ROWS_MAX) /* of the hash table; power of two */
-#define PLACE_BITS  13                    /* low bits of a slot: 1 + an index into `at` */
+#define PLACE_BITS  15                    /* low bits of a slot: 1 + an index into `at` */
 #define PLACE_MASK  ((1u << PLACE_BITS) - 1)
 #define CLEARED_MAX (UINT32_MAX >> PLACE_BITS)
 #define BIT(i)      (UINT64_C(1) << (i))

@@ -25,8 +25,8 @@
 #include <stddef.h>
 
 #define LINEAR_NEVER       INT64_MAX
-#define LINEAR_PENDING_MAX 64   /* operations open at one moment, unanswered ones included */
-#define LINEAR_ROWS_MAX    4096 /* rows possible at one moment, or looked at for one answer */
+#define LINEAR_PENDING_MAX 64    /* operations open at one moment, unanswered ones included */
+#define LINEAR_ROWS_MAX    16384 /* rows possible at one moment, or looked at for one answer */
 
 /* A RESTORE has no answer. It registers too, but a device without an owner may keep its counter.
  * An ERA is a recovery of the whole registry: as at the start, the next answer reveals the row. */
@@ -55,7 +55,7 @@ enum linear_verdict {
     LINEAR_BEYOND, /* the search exceeds the bounds above */
 };
 
-/* Working memory, reused for one device after another; about 400 KiB. */
+/* Working memory, reused for one device after another; about 2 MiB. */
 struct linear;
 struct linear *linear_new(void);
 void linear_free(struct linear **l);
