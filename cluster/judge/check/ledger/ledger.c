@@ -565,6 +565,13 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
         excuse = judge_row(h, e, entry);
     }
 
+    /* A side that missed the end of a leg, as during a cut, writes its record later. A trim must
+     * wait for that. */
+    if (entry->found == LEDGER_UNSEEN &&
+        tracked_legs_is_open(&e->tracked, ledger_entry_call(h, entry))) {
+        l->awaited++;
+    }
+
     /* A call that went on from its route point is a case at the agent's phone. */
     const bool none_due = entry->none_due && entry->found == LEDGER_LEFT_OUT;
     if (excuse == NULL) {

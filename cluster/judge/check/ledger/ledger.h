@@ -60,7 +60,7 @@ struct ledger {
     uint64_t calls; /* judged legs */
     uint64_t by_class[LEDGER_CLASSES];
     uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
-    uint64_t awaited;   /* as in struct custody */
+    uint64_t awaited;   /* records that may yet come */
     uint64_t waiting;   /* records that a fault keeps in an outbox; their legs are left out */
     uint64_t proven;    /* wrong entries that the events prove, so that no delay explains them */
     struct cases cases;

@@ -448,10 +448,16 @@ static bool peer_owes(const struct history *h, const struct event *tracked, int6
            !were_parted(h, tracked->proc, peer, from, died - 1);
 }
 
+/* The end of the side that tracked the leg; NULL if it still runs. */
+static const struct history_outage *death_of(const struct history *h, const struct event *tracked)
+{
+    return disturbance_first(h, proc_set_of(tracked->proc), DISTURBANCE_ENDED, tracked->at.us,
+                             HISTORY_FOREVER);
+}
+
 static bool is_owed(const struct history *h, const struct event *tracked)
 {
-    const struct history_outage *death = disturbance_first(
-        h, proc_set_of(tracked->proc), DISTURBANCE_ENDED, tracked->at.us, HISTORY_FOREVER);
+    const struct history_outage *death = death_of(h, tracked);
     if (death == NULL) {
         return gave_up(h, tracked, h->end_us) || was_due(h, tracked, h->end_us);
     }
@@ -546,12 +552,18 @@ void tracked_legs_find(const struct history *h, struct tracked_legs *ret_tracked
     struct marks opened, closed;
     collect(h, &opened, &closed);
     *t = (struct tracked_legs){.unwritten = memory_new(opened.n + 1, sizeof t->unwritten[0]),
+                               .open = memory_new(opened.n + 1, sizeof t->open[0]),
                                .unowed = memory_new(h->rows_n + 1, sizeof t->unowed[0])};
 
     for (const struct mark *leg = opened.at; leg < opened.at + opened.n; leg++) {
-        if (history_covers(h, leg->event->at.us) && !is_closed(&closed, leg) &&
-            is_owed(h, leg->event)) {
+        if (!history_covers(h, leg->event->at.us) || is_closed(&closed, leg)) {
+            continue;
+        }
+
+        if (is_owed(h, leg->event)) {
             t->unwritten[t->unwritten_n++] = leg->event;
+        } else if (death_of(h, leg->event) == NULL) {
+            t->open[t->open_n++] = leg->event;
         }
     }
     for (size_t i = 0; i < h->rows_n; i++) {
@@ -562,8 +574,19 @@ void tracked_legs_find(const struct history *h, struct tracked_legs *ret_tracked
     free(closed.at);
 }
 
+bool tracked_legs_is_open(const struct tracked_legs *tracked, struct call_id call)
+{
+    for (size_t i = 0; i < tracked->open_n; i++) {
+        if (call_id_eq(tracked->open[i]->call, call)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void tracked_legs_free(struct tracked_legs *tracked)
 {
+    free(tracked->open);
     free(tracked->unwritten);
     free(tracked->unowed);
     *tracked = (struct tracked_legs){.unwritten = NULL};

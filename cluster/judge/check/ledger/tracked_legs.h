@@ -14,12 +14,17 @@
 struct tracked_legs {
     const struct event **unwritten; /* the EVENT_LEG_TRACKED of each record that is still owed */
     size_t unwritten_n;
+    const struct event **open; /* likewise, if its side still tracks the leg and may yet write it */
+    size_t open_n;
     bool *unowed; /* by row: no side tracked its leg */
 };
 
 /* Free with tracked_legs_free. The record databases must have been read. */
 void tracked_legs_find(const struct history *h, struct tracked_legs *ret_tracked);
 void tracked_legs_free(struct tracked_legs *tracked);
+
+/* Whether one of the `open` legs is of this call. */
+bool tracked_legs_is_open(const struct tracked_legs *tracked, struct call_id call);
 
 /* The earliest time at which the leg of a record may have begun. */
 int64_t tracked_legs_earliest_us(const struct history *h, const struct history_row *row);
