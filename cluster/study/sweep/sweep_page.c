@@ -269,7 +269,7 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
     PUT(out, "text", part->written.text);
 
     for (uint32_t i = 0; i < s->figures_n; i++) {
-        if (sweep_sum_omits_table(s, part, i)) {
+        if (sweep_sum_omits_table(s, part, s->figures[i])) {
             PUT(out, "zero", measure_at(s->figures[i])->title, measure_at(s->figures[i])->key);
         } else {
             put_table(out, s, part, s->figures[i]);

@@ -164,9 +164,9 @@ bool sweep_sum_is_zero(const struct sweep *s, const struct sweep_part *part, uin
     return zeros > 0;
 }
 
-bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t nth)
+bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
 {
-    return nth > 0 && sweep_sum_is_zero(s, part, s->figures[nth], 0, part->rows_n);
+    return figure != s->figures[0] && sweep_sum_is_zero(s, part, figure, 0, part->rows_n);
 }
 
 bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure)

@@ -47,9 +47,9 @@ struct sweep_sample sweep_sum_published(const struct sweep *s, const struct swee
 /* Whether the figure is 0 in every played trial of `n` rows, so that a chart would show nothing. */
 bool sweep_sum_is_zero(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
                        uint32_t first_row, uint32_t n);
-/* Whether a sentence stands for the part's table of the nth shown figure, which is all 0. The first
+/* Whether a sentence stands for the part's table of a shown figure, which is all 0. The first
  * table always stays, because it counts the trials. */
-bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t nth);
+bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
 /* Whether the formula predicts that figure for some row of the part. */
 bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
 

@@ -163,7 +163,7 @@ static void print_part(const struct sweep *s, const struct sweep_part *part)
             puts(part->written.title);
         }
 
-        if (sweep_sum_omits_table(s, part, i)) {
+        if (sweep_sum_omits_table(s, part, s->figures[i])) {
             printf("%s: %s is 0 in every trial\n", m->title, m->key);
             continue;
         }
