@@ -88,6 +88,11 @@ static bool is_up(const struct history *h, struct proc_id one, struct proc_id ot
 {
     const struct event *down = connectivity_last_event(h, EVENT_LINK_DOWN, one, other, link, end);
     const struct event *up = connectivity_last_event(h, EVENT_LINK_UP, one, other, link, end);
+
+    /* A process that dies logs no end of its links. */
+    if (up != NULL && history_follows(history_last(h, EVENT_PROCESS_START, one, end), up)) {
+        return false;
+    }
     return down == NULL || (up != NULL && up > down);
 }
 

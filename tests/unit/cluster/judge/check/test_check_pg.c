@@ -258,6 +258,41 @@ TEST(test_check_pg__pg_2_allows_a_switch_by_weight_without_a_private_link)
     }
 }
 
+static void note_link(enum event_kind kind, struct proc_id proc, struct proc_id peer,
+                      const char *link, int64_t at_ms)
+{
+    struct event *e = good_run_event(kind, proc, at_ms * GOOD_MS);
+    e->peer = peer;
+    snprintf(e->text, sizeof e->text, "%s", link);
+}
+
+/* The active side, pgb, has restarted, and so has lost the private link without logging that. */
+TEST(test_check_pg__pg_2_takes_a_restarted_side_for_unlinked_until_it_logs_the_link)
+{
+    for (unsigned relinked = 0; relinked < 2; relinked++) {
+        good_run_make();
+        note_link(EVENT_LINK_UP, GOOD_PGB, GOOD_PGA, "private", 40000);
+        note_link(EVENT_LINK_DOWN, GOOD_PGA, GOOD_PGB, "private", 41000);
+        good_run_event(EVENT_PROCESS_START, GOOD_PGB, 42000 * GOOD_MS);
+        note_link(EVENT_LINK_UP, GOOD_PGB, GOOD_ICMA, "controller", 42001);
+        good_run_activates(GOOD_PGB, GOOD_SUB2, 3, 43000 * GOOD_MS);
+        if (relinked == 1) {
+            note_link(EVENT_LINK_UP, GOOD_PGB, GOOD_PGA, "private", 44000);
+        }
+
+        struct event *granted = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, 59000 * GOOD_MS);
+        granted->peer = GOOD_PGA;
+        granted->value = 4;
+        granted->reason = REASON_OUTWEIGHED;
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 4, 60000 * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("PG-2")->verdict,
+                         relinked == 1 ? VERDICT_FAIL : VERDICT_PASS);
+        history_free(&good);
+    }
+}
+
 /* pga is granted, cut off and replaced. It becomes active before it learns of that, and then stands
  * down. PG-2 accepts this, also if pgb was granted twice meanwhile; but not if pga was never cut
  * off, was cut off long ago, or stays active. */
