@@ -124,7 +124,11 @@ class Run:
         """The longest time in which the probes of all idle phones failed, without the agents' conversations."""
         served = [gap for number in self.probes["phone"]
                   for gap in gaps(self.failures("phone", number) + self.legs_of(number), self.begin, self.end)]
-        common = longest(gaps(served, self.begin, self.end))
+        failures = [span for number in self.probes["phone"] for span in self.failures("phone", number)]
+
+        # While all phones are in calls, none is idle, and nothing is known.
+        common = longest(gap for gap in gaps(served, self.begin, self.end)
+                         if any(span.begin <= gap.end and gap.begin <= span.end for span in failures))
         return longest(gap for number in self.probes["agent"] for gap in gaps(self.conversations(number), *common))
 
     def possibly_out(self, kind):
