@@ -115,7 +115,10 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
         if (n->audit->shared->raft.trace_logs) {
             audit_rule_always(c, f->match == row->match, "the logged match of a follower is wrong");
         }
-        audit_rule_soon(c, AUDIT_CLEAR, !answers || row->progress == PROGRESS_PIPELINE,
+
+        /* libraft ends a probe only when the match rises, so one that lacks nothing stays. */
+        const bool lacks = row->match < replica_last(r);
+        audit_rule_soon(c, AUDIT_CLEAR, !answers || !lacks || row->progress == PROGRESS_PIPELINE,
                         "a follower that answers is still being probed");
         audit_rule_always(c, proc_set_has(heard, row->node) == answers,
                           "the leader is wrong about who answers");
