@@ -201,18 +201,22 @@ void member_confirm_end(struct member *m)
 
 /* -- Requests and links. -- */
 
+static bool is_new_leader(const struct member *m)
+{
+    return !m->serving && replica_state(&m->replica) == RAFT_STATE_LEADER;
+}
+
 void member_confirm_request(struct member *m, struct proc_id from,
                             const struct msg_read_index *request)
 {
-    const bool is_new_leader = !m->serving && replica_state(&m->replica) == RAFT_STATE_LEADER;
-    if ((PLANTED(LEADER_READ) && m->serving) || (PLANTED(EARLY_READ) && is_new_leader)) {
+    if ((PLANTED(LEADER_READ) && m->serving) || (PLANTED(EARLY_READ) && is_new_leader(m))) {
         answer(m, from, request->seq, REASON_NONE, replica_committed(&m->replica));
         return;
     }
 
     /* Until an entry of its own term is committed, a new leader's commit index may be below that of
      * its predecessor. */
-    const bool too_early = PLANTED(INDEX_EARLY) && is_new_leader && request->by_round;
+    const bool too_early = PLANTED(INDEX_EARLY) && is_new_leader(m) && request->by_round;
     if (!m->serving && !too_early) {
         answer(m, from, request->seq, REASON_NO_QUORUM, 0);
         return;
