@@ -235,6 +235,11 @@ bool sim_life_raft_turn(struct sim_life *l, struct instant now)
     return true;
 }
 
+void sim_life_raft_poll(struct sim_life *l, struct instant now)
+{
+    node_poll(l->node, now);
+}
+
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len)
 {

@@ -60,6 +60,7 @@ void sim_life_raft_watch(struct sim_life *l, struct instant now);
 struct instant sim_life_raft_deadline(const struct sim_life *l);
 /* As sim_raft_blocked. */
 bool sim_life_raft_blocked(const struct sim_life *l);
+void sim_life_raft_poll(struct sim_life *l, struct instant now);
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len);
 void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc_id peer, bool up);

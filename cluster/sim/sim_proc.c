@@ -9,6 +9,7 @@
 #include "node/hub/turn.h"
 #include "node/process/icm.h"
 #include "node/process/node.h"
+#include "node/process/node_op.h"
 #include "node/replica/replica_rejoin.h"
 
 #include <stdio.h>
@@ -385,6 +386,9 @@ static void dispatch_order(struct sim_proc *p, const struct msg *msg)
     const struct proc_id client = {OPERATOR};
     deliver(p, LINK_OPERATOR, client, msg);
 
+    if (p->kind == PROC_NODE && node_op_is_read(msg)) {
+        sim_life_raft_poll(p->life, p->turn.now); /* as a real node does at the end of its turn */
+    }
     if (p->kind == PROC_FLEET && msg->kind == MSG_OP_COMMAND &&
         msg->op_command.verb == OP_VERB_TRAFFIC) {
         p->shared->traffic(p->shared->context, &msg->op_command);

@@ -436,8 +436,9 @@ static void message(void *self, struct instant now, enum link link, struct proc_
         node_op_message(n, peer, msg);
     }
 
-    /* No poll after a STATION message, so that all registrations of a turn form one batch. */
-    if (link != LINK_STATION) {
+    /* The turn's last poll makes one batch of all its registrations, and one request of all its
+     * reads. */
+    if (link != LINK_STATION && !node_op_is_read(msg)) {
         node_poll(n, now);
     }
 }

@@ -657,6 +657,11 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     UNREACHABLE("every verb is listed");
 }
 
+bool node_op_is_read(const struct msg *msg)
+{
+    return msg->kind == MSG_OP_COMMAND && msg->op_command.verb == OP_VERB_READ;
+}
+
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg)
 {
     if (msg->kind == MSG_OP_STATUS) {

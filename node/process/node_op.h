@@ -5,6 +5,8 @@
 #include "node/process/node.h"
 
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg);
+/* Whether it asks for one forward or setting. That waits for the poll at the end of the turn. */
+bool node_op_is_read(const struct msg *msg);
 /* The result of an operator's proposal or linearizable read. */
 void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
