@@ -9,6 +9,8 @@
 
 #include <string.h>
 
+#define PROGRESS_US INT64_C(2000000) /* a node that applies nothing for so long stands still */
+
 /* What a whole server has. From NEED_LEASE on, that takes a link to another server. */
 enum need {
     NEED_CALLMANAGER,
@@ -67,6 +69,26 @@ static bool has_leader(const struct history *h, int64_t at)
     return false;
 }
 
+/* Whether the node is still working through a backlog at `at`: it has just applied a write that
+ * another node had left behind an election timeout earlier. With `raft_batch: 2` on a slow link,
+ * for example, a replaced node needs many seconds for the log. One that stands still is not. */
+static bool is_catching_up(const struct history *h, struct proc_id node, int64_t at)
+{
+    const struct event *own = history_last(h, EVENT_CONFIG_WRITTEN, node, history_from(h, at + 1));
+    if (own == NULL || own->at.us < at - PROGRESS_US) {
+        return false;
+    }
+
+    const size_t earlier = history_from(h, own->at.us - h->topology->timers.raft_election.us);
+    PROC_SET_EACH (id, design_kind(h->topology, PROC_NODE) & ~proc_set_of(node)) {
+        const struct event *other = history_last(h, EVENT_CONFIG_WRITTEN, id, earlier);
+        if (other != NULL && event_config_written_index(other) > event_config_written_index(own)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the site's design lets the server meet its need in from..due. A spare serves nobody, and
  * neither does its CTI Manager. Voters that have lost their disks may wait for an operator. */
 static bool is_owed(const struct watch *w, struct proc_id id, enum need need, int64_t from,
@@ -79,13 +101,19 @@ static bool is_owed(const struct watch *w, struct proc_id id, enum need need, in
         return false;
     }
 
+    const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
+    const bool needs_log = need == NEED_VOTE || need == NEED_LOG || need == NEED_PROVIDER;
+    if (needs_log && (is_catching_up(h, node, due) || is_catching_up(h, node, due - PROGRESS_US))) {
+        return false; /* a promotion that follows the catch-up takes some round trips more */
+    }
+
     if (need == NEED_VOTE) {
         return members_count(w->members.voters) < w->servers[id.v].voters_before;
     }
     if (need == NEED_CONTROLLER || need == NEED_PARTNER) {
         return true;
     }
-    return members_of(w->members, p->kind == PROC_PG ? p->ctimanager_node : id) != MEMBERSHIP_SPARE;
+    return members_of(w->members, node) != MEMBERSHIP_SPARE;
 }
 
 /* When the faults that are in place in from..due are undone; `from` if there is none. A removed

@@ -92,6 +92,30 @@ TEST(test_redundancy__a_restarted_backup_must_serve_within_the_bound)
     assert_int_equal(result.example.at_us, 30 * S);
 }
 
+/* pgb never has its provider again, while its node, sub2, applies writes up to a given time. */
+TEST(test_redundancy__a_provider_may_wait_only_for_a_node_that_is_applying_a_backlog)
+{
+    static const struct {
+        int64_t behind_s, until_us;
+        bool late;
+    } nodes[] = {{5, GOOD_END, false}, {0, GOOD_END, true}, {5, 25 * S, true}};
+
+    for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
+        begin();
+        restarts(GOOD_PGB);
+        path_changes(EVENT_LINK_UP, 21 * S);
+
+        for (int64_t at = 10 * S; at <= GOOD_END; at += S) {
+            good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB1, at)->value = at / S;
+            if (at <= nodes[i].until_us) {
+                good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB2, at)->value =
+                    at / S - nodes[i].behind_s;
+            }
+        }
+        expect(nodes[i].late ? "pgb had no provider" : NULL);
+    }
+}
+
 TEST(test_redundancy__a_fault_anywhere_restarts_the_bound_but_hides_no_earlier_lack)
 {
     static const struct {
