@@ -95,8 +95,9 @@ sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
 # Together these have keys, reads, a restore, an edit and a recovery. Against 1.3.0, release 1.4.0 loses a forward in seed 31.
 habits() { tests/system/sequences/run.py 4 8 31 --against all --whole; }
 
-# Against 1.3.0, release 1.4.0 fails the files 4 and 31 by a forward at an agent's phone, and 155 by its client's backlog.
-drawn_files() { tests/compat/variants.py --drawn 1..20 31 155; }
+# Against 1.3.0, release 1.4.0 fails the files 4 and 31 by a forward at an agent's phone, and 155 by its client's backlog. Its
+# CALL-4 mistakes a second consultation in 651, and 964 has a slow catch-up that LIVE-1 must allow.
+drawn_files() { tests/compat/variants.py --drawn 1..20 31 155 651 964; }
 
 # A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
 # seed prints the command that reproduces it.

@@ -199,6 +199,20 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
                  act->text);
 }
 
+/* The consultation that a key at `at` began. `latest` may be that of the next key: an agent whose
+ * caller has hung up can consult again within a second. */
+static const struct history_leg *first_consultation(const struct history *h,
+                                                    const struct history_leg *leg,
+                                                    const struct history_leg *latest, int64_t at)
+{
+    const struct history_leg *earlier = consultation_leg(h, leg, at, latest->begin_us - 1);
+    while (earlier != NULL && earlier->begin_us >= at) {
+        latest = earlier;
+        earlier = consultation_leg(h, leg, at, latest->begin_us - 1);
+    }
+    return latest;
+}
+
 /* service_arrival.c judges whether the consultation reaches the number that its leg shows. */
 static void judge_consultation(struct service_judge *s, const struct event *act,
                                const struct history_leg *consult)
@@ -251,7 +265,7 @@ void service_effects_judge(struct service_judge *s, const struct event *act)
     const struct history_leg *consult = consultation_leg(s->h, leg, at, due);
     if (consult != NULL) {
         a.seen.own |= ACTS_BIT(ACTS_DIALS);
-        judge_consultation(s, act, consult);
+        judge_consultation(s, act, first_consultation(s->h, leg, consult, at));
     }
     judge_effects(s, act, &a, overtaken);
 }
