@@ -30,11 +30,13 @@ module Interrupting
     done = File.readlines(ENV["INTERRUPTED"], chomp: true)
     step = step.strip.gsub(/\s+/, " ")[0, 40]
     way = ways.find { |name| !done.include?("#{name}: #{step}") }
-    return if way.nil? || @cut
+    return if way.nil?
 
     File.write(ENV["INTERRUPTED"], "#{way}: #{step}\n", mode: "a")
-    exit!(1) if way == "Ctrl-C"
-    @cut = system(POWER, "off", @machine.name.to_s, exception: true)
+    system(POWER, "off", @machine.name.to_s, exception: true) if way == "power"
+
+    # Vagrant would wait a quarter of an hour for a machine without power, until TCP gives up. A user presses Ctrl-C.
+    exit!(1)
   end
 end
 
