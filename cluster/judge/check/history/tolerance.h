@@ -44,6 +44,9 @@
 /* Media may pause for so many of their intervals. */
 #define TOLERANCE_GAP_INTERVALS 10
 
+/* A node that applies nothing of its backlog for so long stands still. */
+#define TOLERANCE_APPLY_US INT64_C(2000000)
+
 /* ---- Calm periods (calm.h) ---- */
 
 /* What follows from a change that all notice at once, such as a crash, is over within this time. */

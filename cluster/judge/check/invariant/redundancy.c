@@ -3,13 +3,12 @@
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "proto/msg.h"
 
 #include <string.h>
-
-#define PROGRESS_US INT64_C(2000000) /* a node that applies nothing for so long stands still */
 
 /* What a whole server has. From NEED_LEASE on, that takes a link to another server. */
 enum need {
@@ -75,7 +74,7 @@ static bool has_leader(const struct history *h, int64_t at)
 static bool is_catching_up(const struct history *h, struct proc_id node, int64_t at)
 {
     const struct event *own = history_last(h, EVENT_CONFIG_WRITTEN, node, history_from(h, at + 1));
-    if (own == NULL || own->at.us < at - PROGRESS_US) {
+    if (own == NULL || own->at.us < at - TOLERANCE_APPLY_US) {
         return false;
     }
 
@@ -103,7 +102,8 @@ static bool is_owed(const struct watch *w, struct proc_id id, enum need need, in
 
     const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
     const bool needs_log = need == NEED_VOTE || need == NEED_LOG || need == NEED_PROVIDER;
-    if (needs_log && (is_catching_up(h, node, due) || is_catching_up(h, node, due - PROGRESS_US))) {
+    if (needs_log &&
+        (is_catching_up(h, node, due) || is_catching_up(h, node, due - TOLERANCE_APPLY_US))) {
         return false; /* a promotion that follows the catch-up takes some round trips more */
     }
 
