@@ -81,6 +81,7 @@ void audit_followers_traced(struct audit_node *n, const struct event *e)
             n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
             "the logged lag of a follower is wrong");
         f->progress = (enum progress)e->value;
+        f->progress_match = match;
     } else {
         audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
                           "the logged next index is not between the match and the end");
@@ -116,9 +117,10 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
             audit_rule_always(c, f->match == row->match, "the logged match of a follower is wrong");
         }
 
-        /* libraft ends a probe only when the match rises, so one that lacks nothing stays. */
-        const bool lacks = row->match < replica_last(r);
-        audit_rule_soon(c, AUDIT_CLEAR, !answers || !lacks || row->progress == PROGRESS_PIPELINE,
+        /* libraft ends a probe only when the match rises, so a follower that has missed nothing
+         * stays probed until the next entry. */
+        const bool is_idle = row->match == f->progress_match && row->match == replica_last(r);
+        audit_rule_soon(c, AUDIT_CLEAR, !answers || is_idle || row->progress == PROGRESS_PIPELINE,
                         "a follower that answers is still being probed");
         audit_rule_always(c, proc_set_has(heard, row->node) == answers,
                           "the leader is wrong about who answers");

@@ -23,7 +23,8 @@ struct audit_peer {
     uint64_t term, heard_ms, stored, less_since_ms;
     uint64_t match; /* as logged */
     enum progress progress;
-    uint64_t lacked; /* entries, when it returned; 0: it is not behind */
+    uint64_t progress_match; /* when `progress` was logged */
+    uint64_t lacked;         /* entries, when it returned; 0: it is not behind */
 
     /* On LINK_MEMBER. */
     bool up;
