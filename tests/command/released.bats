@@ -45,6 +45,8 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 says_all() {
     # A frame shows the log entry of a registration only if it was the first of its batch. A busy phone refuses.
     "$REHOME" phone 1050 register --quiet >/dev/null 2>&1 || true
+    # So does the history of a phone. Its agent would never take a call if it registered every time.
+    grep -qF 'registrations 1003: .history[].term' "$BATS_TEST_TMPDIR/face" || "$REHOME" phone 1003 register --quiet >/dev/null 2>&1 || true
     # A frame has only the newest entries, so the forward is set again too.
     "$REHOME" forward 1005 1006 --quiet
     face_json >>"$BATS_TEST_TMPDIR/face"
