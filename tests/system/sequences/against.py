@@ -8,7 +8,8 @@ from releases import Release, correction_for
 from shrink import shrink
 
 # A seed does not fix the timing of real processes. So a difference counts if it comes again in most of a few more plays, and if the release
-# does well in all of them.
+# does well in all of them. Each of those plays has other calls: on an idle machine, the same calls would repeat a coincidence, such as
+# a command that one build always types just as a call ends.
 REPEATS = 3
 MUST_RECUR = 2
 SHRINK_TRIES = 16
@@ -21,21 +22,22 @@ class Comparison:
     release: Release
     here: Played
 
-    def play_there(self, only: list[int] | None = None) -> Played:
+    def play_there(self, player: Player, only: list[int] | None = None) -> Played:
         """A release may have a bug that is mended now. Its later steps are still worth comparing."""
-        return self.player.play(self.release.program, only, goes_on=True)
+        return player.play(self.release.program, only, goes_on=True)
 
     def recurring(self, suspects: list[Outcome]) -> list[Outcome]:
         """The builds take turns, so that a busy minute of the machine does not hit only one."""
         stayed_away: Counter[Outcome] = Counter()
-        for _ in range(REPEATS):
+        for turn in range(1, REPEATS + 1):
+            player = self.player.with_other_calls(turn)
             if suspects:
-                here = self.player.play(self.program)
+                here = player.play(self.program)
                 stayed_away.update(outcome for outcome in suspects if not here.outcomes.get(outcome))
                 suspects = [outcome for outcome in suspects if stayed_away[outcome] <= REPEATS - MUST_RECUR]
 
             if suspects:
-                there = self.play_there()
+                there = self.play_there(player)
                 suspects = [outcome for outcome in suspects if there.outcomes.get(outcome) == ""]
         return suspects
 
@@ -48,7 +50,7 @@ class Comparison:
             nonlocal smallest
             only = [0, *between, last]
             here = self.player.play(self.program, only)
-            if not here.outcomes.get(outcome) or self.play_there(only).outcomes.get(outcome) != "":
+            if not here.outcomes.get(outcome) or self.play_there(self.player, only).outcomes.get(outcome) != "":
                 return False
 
             smallest = here
@@ -62,7 +64,7 @@ class Comparison:
 
     def tell(self, shrinks: bool) -> tuple[bool, str]:
         """Returns whether the builds differ, and the lines to print."""
-        there = self.play_there()
+        there = self.play_there(self.player)
         text = ""
         if there.violation:
             text += f"\n  {self.release} has a violation: {' '.join(there.violation.split())[:200]}"
@@ -82,4 +84,4 @@ class Comparison:
             return False, text
 
         smallest = self.shrunk(differences[0]) if shrinks else self.here
-        return True, f"{text}\ndifference: {self.words_for(differences[0], smallest)}\n\n{smallest.script}\n"
+        return True, f"{text}\n\n{smallest.script}\ndifference: {self.words_for(differences[0], smallest)}\n"

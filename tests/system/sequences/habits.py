@@ -8,7 +8,7 @@ from cluster import Cluster
 from draw import Draw
 from properties import Properties, need
 from releases import version_in
-from steps import AwaitLeader, Backup, Command, CopyFolder, Down, Linger, LoseDisk, Sequence, Step, Up, Write, type_checked
+from steps import AwaitHomes, AwaitLeader, Backup, Command, CopyFolder, Down, Linger, LoseDisk, Sequence, Step, Up, Write, type_checked
 
 PHONES = [str(number) for number in range(1001, 1021)]
 AGENTS = [str(number) for number in range(5001, 5011)]
@@ -237,7 +237,7 @@ class HabitsDraw(Draw):
             self.one_of(self.habits)()
             self.mend()
 
-        self.steps += [Linger(2), Down()]
+        self.steps += [AwaitHomes(), Linger(2), Down()]
         return Sequence(self.site, self.backend, self.steps)
 
 

@@ -3,7 +3,7 @@ import os
 import shutil
 import tempfile
 import threading
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from cluster import Cluster
@@ -66,6 +66,10 @@ class Player:
     seed: int
     sequence: Sequence
     kind: type[Cluster]
+
+    def with_other_calls(self, turn: int) -> "Player":
+        site = replace(self.sequence.site, traffic_seed=self.sequence.site.traffic_seed + turn)
+        return replace(self, sequence=replace(self.sequence, site=site))
 
     def play(self, program: Path, only: list[int] | None = None, goes_on: bool = False, keep_in: Path | None = None) -> Played:
         with tempfile.TemporaryDirectory(prefix="sequence-") as folder:

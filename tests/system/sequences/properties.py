@@ -45,6 +45,11 @@ def members_in(status: Json) -> dict[str, str]:
     return {node["name"]: node["raft"]["member"] for node in status["nodes"]}
 
 
+def serving_nodes(status: Json) -> int:
+    """Each site has one group, so its devices are at one node when all are at home."""
+    return sum(count > 0 for count in status.get("devices", {}).get("by_node", {}).values())
+
+
 def can_route(status: Json) -> bool:
     """A side that does not answer may still serve, so it counts unless it is known to be dead."""
     return any(side["state"] not in ("up", "down") or (side["active"] and side["provider_up"] and side["controller_up"])

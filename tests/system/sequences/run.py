@@ -47,7 +47,9 @@ def failure_of(seed: int, played: Played, options: argparse.Namespace) -> str:
         again.append("--hosts")
     if options.against:
         again += ["--against", options.against]
-    return f"\n{played.violation}\n\n{played.script}\nagain: {' '.join(again)}"
+
+    # ./check shows the end of a log, so the reason follows the script.
+    return f"\n\n{played.script}\n{played.violation}\nagain: {' '.join(again)}"
 
 
 def try_seed(seed: int, releases: list[Release], options: argparse.Namespace) -> tuple[str, str]:

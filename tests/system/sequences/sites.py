@@ -24,7 +24,7 @@ gateways: [{{name: gw1, channels: 20, group: home, fleet: fleet}}]
 skills: [{{name: sales, number: 5101}}]
 dialled: [{{number: "80001", group: home, skill: sales, pair: 5000}}]
 agents: [{{first: 5001, count: {agents}, phone: 1001, skill: sales, pair: 5000}}]
-traffic: {{seed: 7, {traffic}, wrapup: 200ms, ring: 200ms, patience: 3s}}
+traffic: {{seed: {traffic_seed}, {traffic}, wrapup: 200ms, ring: 200ms, patience: 3s}}
 """
 
 
@@ -37,6 +37,7 @@ class Site:
     partition: str = "refuse"
     agents: int = 4
     traffic: str = "agent_calls_per_second: 2, phone_calls_per_second: 0.5, talk: 600ms"
+    traffic_seed: int = 7
 
     pgs = ("pga", "pgb")
 
@@ -60,7 +61,8 @@ class Site:
 
         controllers = [f"  - {{name: {name}, side: {name[-1].upper()}, host: {host}}}" for host, name in enumerate(self.controllers, 31)]
         return TOPOLOGY.format(name=cluster, partition=self.partition, nodes="\n".join(nodes), controllers="\n".join(controllers),
-                               subscribers=", ".join(self.nodes[1:4]), agents=self.agents, traffic=self.traffic)
+                               subscribers=", ".join(self.nodes[1:4]), agents=self.agents, traffic=self.traffic,
+                               traffic_seed=self.traffic_seed)
 
 
 SMALL = Site("small")

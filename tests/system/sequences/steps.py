@@ -4,11 +4,12 @@ from abc import ABC, abstractmethod
 from dataclasses import dataclass
 
 from cluster import Backend, Cluster, Interruption, Result
-from properties import INTERRUPTED, MEMBERSHIPS, OUTAGE_FAILS_S, Properties, has_leader, need, processes_in
+from properties import INTERRUPTED, MEMBERSHIPS, OUTAGE_FAILS_S, Properties, has_leader, need, processes_in, serving_nodes
 from sites import FORWARDED, Site
 
 NEEDS_PRIVILEGES = 77
 ELECTION_S = 2.0
+WAY_HOME_S = 15.0
 POLL_S = 0.2
 
 
@@ -150,6 +151,17 @@ class AwaitLeader(Step):
     def play(self, cluster: Cluster, properties: Properties) -> None:
         until = time.monotonic() + ELECTION_S
         while properties.status and not has_leader(properties.status) and time.monotonic() < until:
+            time.sleep(POLL_S)
+            properties.observe()
+
+
+@dataclass
+class AwaitHomes(Step):
+    """A healthy cluster may have a gateway that still drains at its backup. If the run ends just then, HOME-1 is inconclusive."""
+
+    def play(self, cluster: Cluster, properties: Properties) -> None:
+        until = time.monotonic() + WAY_HOME_S
+        while serving_nodes(properties.status) > 1 and time.monotonic() < until:
             time.sleep(POLL_S)
             properties.observe()
 
