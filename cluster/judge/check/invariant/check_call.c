@@ -393,6 +393,16 @@ struct check_gaps check_call_gaps(const struct history *h)
     return t;
 }
 
+/* A stall of the machine has excused the talks that it hit, and leaves the others judged. A fault
+ * after this piece is left to the next: where a trim's events end, a fleet that has just lost its
+ * links looks dead. */
+static bool fleet_had_fault(const struct history *h)
+{
+    const uint32_t faults = faults_of_media(h) & ~(uint32_t)DISTURBANCE_STALL;
+    const int64_t until = h->part.until_us != 0 ? h->part.until_us - 1 : h->end_us;
+    return disturbance_in(h, design_kind(h->topology, PROC_FLEET), faults, h->rehearsed_us, until);
+}
+
 void check_call_1(const struct history *h, struct check_result *ret)
 {
     const struct check_gaps t = check_call_gaps(h);
@@ -400,10 +410,7 @@ void check_call_1(const struct history *h, struct check_result *ret)
     ret->cases = t.cases;
     cases_excuse(&ret->cases, sip_talks, cases_reason(EXCUSE_OUTSIDER));
 
-    /* A stall of the machine has excused the talks that it hit, and leaves the others judged. */
-    const uint32_t faults = faults_of_media(h) & ~(uint32_t)DISTURBANCE_STALL;
-    if (t.bad == 0 && disturbance_in(h, design_kind(h->topology, PROC_FLEET), faults,
-                                     h->rehearsed_us, h->end_us)) {
+    if (t.bad == 0 && fleet_had_fault(h)) {
         ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE, "the fleet, which measures media, had a fault");
         return;

@@ -93,6 +93,21 @@ TEST(test_check__call_1_catches_a_gap)
     good_run_caught("CALL-1");
 }
 
+/* The next piece judges that time, and knows more of it. */
+TEST(test_check__call_1_is_not_blinded_by_a_fault_after_its_piece)
+{
+    for (int after = 0; after <= 1; after++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", 10000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", 11000 * GOOD_MS);
+        good.part.until_us = 10000 * GOOD_MS + !after;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->blind, !after);
+        history_free(&good);
+    }
+}
+
 TEST(test_check__call_1_forgives_silence_after_the_other_party_hung_up)
 {
     good_run_make();
