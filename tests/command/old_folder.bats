@@ -264,6 +264,20 @@ start_old_sub2_alone() {
     forwards_to 1041
 }
 
+@test "a log that was set aside before an edit does not keep empty nodes from the edit's state" {
+    start_old_sub2_alone
+    rehome start pub sub1 --quiet
+    healthy
+    rehome down --no-report --quiet
+    up --phones 62 --quiet
+    rehome down --no-report --quiet
+    rm -r "$procs"/{pub,sub1,sub2}/{raft,joined}
+
+    up --phones 62 --quiet
+    forwards_to 1041
+    [ -d "$procs/sub2/raft.old-copy" ]
+}
+
 # bats test_tags=long
 @test "an old PG side and an old controller side lose no record, and repeat no epoch" {
     sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"

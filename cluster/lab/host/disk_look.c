@@ -7,9 +7,23 @@
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/runtime/os/state.h"
+#include "node/runtime/raft/raft_image.h"
 #include "node/runtime/store/logger.h"
 
-enum { COUNT, EVENTS, OUTPUT, STAMP, LOG_STAMP, ABSTAINS, LOG, OLD_LOG, JOINED, RECORDS, FILES };
+enum {
+    COUNT,
+    EVENTS,
+    OUTPUT,
+    STAMP,
+    LOG_STAMP,
+    ABSTAINS,
+    LOG,
+    OLD_LOG,
+    OLD_STAMP,
+    JOINED,
+    RECORDS,
+    FILES
+};
 
 static const struct proc_folder_file files[FILES] = {
     [COUNT] = {STATE_COUNT_FILE, IDENTITY_TEXT_LEN},
@@ -20,6 +34,7 @@ static const struct proc_folder_file files[FILES] = {
     [ABSTAINS] = {WIPED_ABSTAINS_FILE, EVENT_TEXT_LEN},
     [LOG] = {DISK_LOOK_LOG, 0},
     [OLD_LOG] = {WIPED_OLD_LOG, 0},
+    [OLD_STAMP] = {WIPED_OLD_LOG "/" RAFT_STAMP_FILE, IDENTITY_TEXT_LEN},
     [JOINED] = {DISK_LOOK_JOINED, 0},
     [RECORDS] = {LOGGER_FILE, 0},
 };
@@ -57,6 +72,24 @@ static void take_stamps(const struct proc_folder_view *v, struct disk_look *look
     }
 }
 
+/* Whether an edit, a recovery or a restore has made the carried state after the log with this
+ * stamp. A recovery would then not use that log (stored_logs.h). */
+static bool is_superseded(const struct cluster *c, const char *stamp_text)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct raft_stamp stamp;
+    struct raft_image carried;
+    workdir_path(c, path, sizeof path, RAFT_IMAGE_CARRIED);
+    if (raft_stamp_parse(stamp_text, &stamp) != ERR_OK ||
+        raft_image_read(path, &carried) != ERR_OK) {
+        return false;
+    }
+
+    const bool earlier = stamp.generation < carried.stamp.generation;
+    raft_image_deinit(&carried);
+    return earlier;
+}
+
 /* Deinits the view. */
 static void take_view(const struct cluster *c, struct proc_folder_view *v, struct disk_look *look)
 {
@@ -79,6 +112,7 @@ static void take_view(const struct cluster *c, struct proc_folder_view *v, struc
         f->kind == PROC_NODE ? v->at[LOG].exists || v->at[JOINED].exists : v->at[RECORDS].exists;
     look->log_in_place = v->at[LOG].exists;
     look->log_aside = v->at[OLD_LOG].exists;
+    look->aside_superseded = f->abstains && is_superseded(c, v->at[OLD_STAMP].text);
     look->was_old = strcmp(v->at[ABSTAINS].text, WIPED_WHY_OLD) == 0;
 
     take_stamps(v, look);

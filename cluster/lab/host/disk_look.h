@@ -15,7 +15,8 @@ struct disk_look {
     struct identity stamp; /* of the folder; that of its log, if only that is foreign */
     bool only_log_foreign;
     bool log_in_place, log_aside;
-    bool was_old; /* it abstains because its folder was an old copy */
+    bool aside_superseded; /* it abstains, and the carried state is later than the log aside */
+    bool was_old;          /* it abstains because its folder was an old copy */
 };
 
 /* The id of the cluster; 0 if no release since 1.5 has brought it up. */

@@ -59,7 +59,7 @@ struct disk_loss disk_loss_survey(const struct cluster *c, uint64_t procs)
         found.lost |= disk_case_effects(which).lost ? proc_set_of(id) : 0;
         found.old |= which == DISK_CASE_OLD ? proc_set_of(id) : 0;
         found.old |= looks[id.v].was_old ? unmended : 0;
-        found.aside |= looks[id.v].log_aside ? unmended : 0;
+        found.aside |= looks[id.v].log_aside && !looks[id.v].aside_superseded ? unmended : 0;
     }
     return found;
 }

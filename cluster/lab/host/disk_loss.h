@@ -26,7 +26,7 @@ void disk_loss_forget(const struct cluster *c, const char *name);
 struct disk_loss {
     uint64_t lost;  /* they have lost their disks; a node is back when it has the log again */
     uint64_t old;   /* those of them that have an old folder */
-    uint64_t aside; /* those of them whose old log was set aside */
+    uint64_t aside; /* those of them whose old log was set aside, and may serve a recovery */
 };
 
 /* The losses among `procs`, as far as their machines answer. */

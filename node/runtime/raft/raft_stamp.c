@@ -16,7 +16,7 @@ static size_t format_line(struct raft_stamp stamp, char ret[LINE_LEN])
                             stamp.generation);
 }
 
-static enum err parse(const char *text, struct raft_stamp *ret)
+enum err raft_stamp_parse(const char *text, struct raft_stamp *ret)
 {
     char *rest = NULL;
     if (strtoull(text, &rest, 10) > FORMAT) {
@@ -45,7 +45,7 @@ enum err raft_stamp_read(const char *folder, struct raft_stamp *ret)
     size_t length = 0;
     TRY(whole_file_read(path, &text, &length));
 
-    const enum err err = parse(text, ret);
+    const enum err err = raft_stamp_parse(text, ret);
     free(text);
     return err;
 }

@@ -22,6 +22,8 @@ struct raft_stamp {
  *          ERR_IO       see errno
  * `*ret` is unchanged after each. */
 MUST_CHECK enum err raft_stamp_read(const char *folder, struct raft_stamp *ret);
+/* The same for the text of the file, with the errors ERR_VERSION and ERR_CORRUPT. */
+MUST_CHECK enum err raft_stamp_parse(const char *text, struct raft_stamp *ret);
 /* Write it atomically and durably. Errors as whole_file_write. */
 MUST_CHECK enum err raft_stamp_write(const char *folder, struct raft_stamp stamp);
 
