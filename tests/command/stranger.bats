@@ -153,6 +153,16 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
     all_read 1041
 }
 
+# As when a cluster of 1.4 runs, and only its fleet is started again by this release.
+@test "a cluster without an id takes that of a fleet, if no other folder has one" {
+    up --quiet
+    rehome down --no-report --quiet
+    rm "$cluster/cluster.id" "$procs"/{pub,sub1,sub2,pga,pgb,icma}/identity "$procs"/*/raft/identity
+
+    run -0 up
+    [[ "$output" != *"another cluster"* ]]
+}
+
 # bats test_tags=long
 @test "a controller side with its partner's folder, or without its database, gets every record back" {
     sed '/name: icma/a\  - {name: icmb, side: B, host: 32}' deploy/topologies/small.yaml >"$BATS_TEST_TMPDIR/site.yaml"

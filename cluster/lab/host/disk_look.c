@@ -167,14 +167,14 @@ static uint64_t stamped(const struct topology *t, const struct disk_look at[], u
     return procs;
 }
 
-/* The id that most disks carry; 0 if none has a stamp. */
-static uint64_t commonest_id(const struct topology *t, const struct disk_look at[])
+/* The id that most of these folders carry; 0 if none has a stamp. */
+static uint64_t commonest_id(const struct topology *t, const struct disk_look at[], uint64_t procs)
 {
     uint64_t best = 0;
     uint32_t most = 0;
-    PROC_SET_EACH (id, with_disks(t)) {
+    PROC_SET_EACH (id, procs) {
         const uint64_t its = at[id.v].stamp.cluster;
-        const uint32_t n = its != 0 ? members_count(stamped(t, at, its) & with_disks(t)) : 0;
+        const uint32_t n = its != 0 ? members_count(stamped(t, at, its) & procs) : 0;
         if (n > most) {
             most = n;
             best = its;
@@ -203,7 +203,9 @@ void disk_look_at_all(const struct cluster *c, struct disk_look_whole *ret)
     const uint64_t own = disk_look_cluster_id(c);
     disk_look_at(c, own, proc_set_all(t), ret->at);
 
-    const uint64_t common = commonest_id(t, ret->at);
+    /* In a cluster of 1.4, a fleet may be the only process that a later release has started. */
+    const uint64_t of_disks = commonest_id(t, ret->at, with_disks(t));
+    const uint64_t common = of_disks != 0 ? of_disks : commonest_id(t, ret->at, proc_set_all(t));
     const uint64_t theirs = stamped(t, ret->at, common);
     uint64_t ours = own != 0 ? stamped(t, ret->at, own) : 0;
     PROC_SET_EACH (id, proc_set_all(t)) {
