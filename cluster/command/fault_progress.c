@@ -243,6 +243,16 @@ static void call_roll(const struct cluster *c)
     machines_hurry(0);
 }
 
+/* Wait for these machines. One that has failed is asked anew, because that may be long ago. */
+static void await_machines(const struct cluster *c, uint64_t procs)
+{
+    PROC_SET_EACH (id, procs & proc_remote_unreached(c)) {
+        machines_forget(c, id);
+        proc_remote_changed();
+    }
+    machines_await_late(c, procs);
+}
+
 int fault_progress_undo(const struct view *s, const struct fault *faults, uint32_t n)
 {
     const struct cluster *c = &s->cluster;
@@ -253,7 +263,7 @@ int fault_progress_undo(const struct view *s, const struct fault *faults, uint32
     int code = OUTCOME_DONE;
     for (uint32_t i = n; i-- > 0;) {
         if (!faults_has_parts(&faults[i])) {
-            machines_await_late(c, faults_affected(&c->topology, &faults[i]));
+            await_machines(c, faults_affected(&c->topology, &faults[i]));
         }
 
         const int one = break_undo(s->client, c, faults[i].id);
@@ -263,7 +273,7 @@ int fault_progress_undo(const struct view *s, const struct fault *faults, uint32
     }
 
     /* A late machine may only have been busy. */
-    machines_await_late(c, machines_behind(c));
+    await_machines(c, machines_behind(c));
     break_catch_up(c);
     return code;
 }

@@ -61,3 +61,21 @@ teardown() {
     "$REHOME" start pub
     "$REHOME" wait 'nodes.sub1.state == up' --timeout 10s
 }
+
+@test "a timed fault ends if ssh has failed early in it, and works again" {
+    local lost=$BATS_TEST_TMPDIR/lost shell=$BATS_TEST_TMPDIR/shell said=$BATS_TEST_TMPDIR/said command
+    "$REHOME" heal --quiet
+    mv "$bin/ssh" "$bin/sound-ssh"
+    stand_in ssh "case \" \$* \" in *' pub '*) [ ! -e '$lost' ] || exit 255; echo \$\$ >'$shell' ;; esac; exec sound-ssh \"\$@\""
+
+    "$REHOME" kill pub --how hang --for 8s >"$said" 2>&1 3>&- &
+    command=$!
+    eventually 30 grep -q SIGSTOP "$said"
+    touch "$lost"
+    kill "$(cat "$shell")"
+    eventually 30 grep -q 'pub cannot be reached' "$said"
+    rm "$lost"
+
+    wait "$command"
+    "$REHOME" faults --json | jq_true '.faults == []'
+}
