@@ -1,7 +1,9 @@
 #include "node/registry/registry_carry.h"
 
+#include "node/base/raft_only.h"
 #include "node/base/roster.h"
 #include "node/base/valid.h"
+#include "node/base/workload_key.h"
 #include "node/registry/registry_row.h"
 
 #include <string.h>
@@ -46,8 +48,11 @@ static void carry_nodes(const struct registry *from, struct registry *to)
 /* Both tables stay sorted. */
 static void carry_texts(const struct registry *from, struct registry *to)
 {
+    const bool any_number = raft_only(from->topology) && raft_only(to->topology);
     for (uint32_t i = 0; i < from->forwards_n; i++) {
-        if (device_id_some(topology_number(to->topology, VALID_AT(from->forwards, i).number))) {
+        const char *number = VALID_AT(from->forwards, i).number;
+        if (device_id_some(topology_number(to->topology, number)) ||
+            (any_number && !workload_key_is_forward(number))) {
             to->forwards[to->forwards_n++] = VALID_AT(from->forwards, i);
         }
     }

@@ -8,7 +8,8 @@
 /* Fill the empty registry `to`, as the change at log index `index`, which follows all of `from`.
  *
  * Devices and nodes that the new topology lacks are left out, and so are the forwards of numbers
- * that it lacks. No process runs, so every node is down and no device has an owner.
+ * that it lacks; a cluster that stays raft_only may forward any number. No process runs, so every
+ * node is down and no device has an owner.
  *
  * Upholds  REG-1, REG-2: an epoch never falls, and rises where a device loses its owner */
 void registry_carry_over(const struct registry *from, uint64_t index, struct registry *to);

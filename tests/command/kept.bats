@@ -390,3 +390,23 @@ prepare_to_kill() {
     run -0 "$REHOME" up --topology "$site" --no-wait
     [[ "$output" == *"'other' is new and starts empty; the state of 'small' stays"* ]]
 }
+
+@test "a cluster of Raft's servers alone keeps its forwards through an edit, and names those that it cannot keep" {
+    add_server() { echo "  - {name: $1, role: $2, host: $3, services: [${4:-}]}" >>"$site"; }
+    printf 'name: small\nprofile: lab\nnodes:\n' >"$site"
+    add_server a publisher 1
+    add_server b subscriber 2
+    up
+    "$REHOME" forward x y --quiet
+    down
+
+    add_server c subscriber 3
+    up
+    "$REHOME" forward --read linearizable --json | jq_true '.forwards == {x: "y"}'
+    down
+
+    add_server d subscriber 4 callmanager
+    echo 'groups: [{name: home, members: [d]}]' >>"$site"
+    run -0 "$REHOME" up --topology "$site" --no-wait
+    [[ "$output" == *"forwards removed: x"* ]]
+}

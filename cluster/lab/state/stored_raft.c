@@ -6,7 +6,9 @@
 #include "cluster/lab/state/stored_logs.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/base/roster.h"
+#include "node/base/workload_key.h"
 #include "node/registry/registry_carry.h"
 
 /* -- Whether the logs must be read. -- */
@@ -150,6 +152,14 @@ static void note_forwards(const struct registry *was, const struct registry *is,
         if (registry_forward(was, info.number) != NULL &&
             registry_forward(is, info.number) == NULL) {
             json_array_append_new(numbers, json_string(info.number));
+        }
+    }
+
+    /* These belong to no device. */
+    for (uint32_t i = 0; i < was->forwards_n && raft_only(was->topology); i++) {
+        const char *number = was->forwards[i].number;
+        if (registry_forward(is, number) == NULL && !workload_key_is_forward(number)) {
+            json_array_append_new(numbers, json_string(number));
         }
     }
     stored_changes_add(changes, "forwards", "removed", numbers);
