@@ -153,6 +153,21 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
     all_read 1041
 }
 
+@test "so do the folders of its nodes alone, and the call records of today stay" {
+    begin_after_another_cluster
+    rehome down --no-report --quiet
+    rehome up --topology small --quiet
+    rehome wait 'icm[0].tcd_rows >= 3' --timeout 60s --quiet
+    rehome down --no-report --quiet
+    for name in pub sub1 sub2; do replace "$name" "$copies/$name"; done
+
+    run -0 up
+    [[ "$output" == *"those of another cluster"* && "$output" != *"lost"* ]]
+    all_read 1041
+    rehome status --json | jq_true '.icm[0].tcd_rows >= 3'
+    ends_well
+}
+
 # As when a cluster of 1.4 runs, and only its fleet is started again by this release.
 @test "a cluster without an id takes that of a fleet, if no other folder has one" {
     up --quiet

@@ -3,6 +3,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc_folder.h"
 #include "cluster/lab/host/script.h"
+#include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
@@ -195,8 +196,8 @@ static uint64_t old_together(const struct topology *t, const struct disk_look at
     return (with_disks(t) & ~old & ~unused) == 0 ? old : 0;
 }
 
-/* A cluster takes the id of its folders if it has lost its own. It also does if they were all put
- * back from another, such as itself before `down --destroy`. */
+/* A cluster takes the id of its folders if it has lost its own. It also does if those of its nodes
+ * were put back from another, such as itself before `down --destroy`. */
 void disk_look_at_all(const struct cluster *c, struct disk_look_whole *ret)
 {
     const struct topology *t = &c->topology;
@@ -212,14 +213,14 @@ void disk_look_at_all(const struct cluster *c, struct disk_look_whole *ret)
         ours |= ret->at[id.v].only_log_foreign ? proc_set_of(id) : 0;
     }
 
-    ret->adopts = own != 0 && common != 0 && (ours & with_disks(t)) == 0 &&
+    ret->adopts = own != 0 && common != 0 && (ours & design_nodes(t)) == 0 &&
                   members_majority(members_first(t), theirs);
     ret->cluster_id = own == 0 || ret->adopts ? common : own;
     if (ret->cluster_id != own) {
         disk_look_at(c, ret->cluster_id, proc_set_all(t), ret->at);
     }
 
-    /* The folder of a fleet holds nothing that another cluster could contradict. */
+    /* Only a node's folder holds something that the nodes of another cluster could contradict. */
     ret->restored = ret->adopts ? theirs | ours : old_together(t, ret->at);
     PROC_SET_EACH (id, ret->restored) {
         ret->at[id.v].facts.restored_with_all = true;

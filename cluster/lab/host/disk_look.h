@@ -31,7 +31,7 @@ MUST_CHECK int disk_look_at_one(const struct cluster *c, struct proc_id id, stru
 /* What all folders of a stopped cluster say together. */
 struct disk_look_whole {
     uint64_t cluster_id; /* with which it must start; 0: any new one */
-    bool adopts;         /* that id replaces another, because the folders are all of that cluster */
+    bool adopts;         /* that id replaces another, because the nodes are all of that cluster */
     uint64_t restored;   /* the processes whose folders were put back together */
     struct disk_look at[PROCS_MAX + 1];
 };
