@@ -101,6 +101,11 @@ class SuppliedScenario(Step):
 
 # -- The draw. --
 
+def hang_up(number: str) -> list[Step]:
+    """A phone with two calls needs the key twice."""
+    return [Command(["phone", number, "hangup"])] * 2
+
+
 class HabitsDraw(Draw):
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
@@ -110,6 +115,7 @@ class HabitsDraw(Draw):
         self.written = [PHONES[0]]
         self.backups: list[str] = []
         self.loose_ends: list[Step] = []
+        self.off_hook: set[str] = set()
 
         optional = [self.configure, self.call, self.be_agent, self.read, self.look, self.save_and_restore, self.edit, self.play_scenario]
         self.habits: list[Callable[[], None]] = [self.forward, *self.some_of(optional), *self.some_of([self.forward, self.steer_raft])]
@@ -145,14 +151,17 @@ class HabitsDraw(Draw):
             self.command("phone", called, "answer")
 
         for button in [button for button in BUTTONS if self.chance(0.25)]:
-            self.command("phone", caller, button, *([self.number()] if button in ("transfer", "blind", "conference") else []))
+            third = [self.number()] if button in ("transfer", "blind", "conference") else []
+            self.command("phone", caller, button, *third)
 
-        # A phone with two calls needs the key twice.
-        hang_up = [Command(["phone", caller, "hangup"])] * 2
+            # These two may talk on after the caller has left.
+            if third:
+                self.off_hook |= {called, *third} - {DIALLED}
+
         if self.chance(0.7):
-            self.steps += [Linger(self.one_of([0, 1])), *hang_up]
+            self.steps += [Linger(self.one_of([0, 1])), *hang_up(caller)]
         else:
-            self.loose_ends += hang_up
+            self.off_hook.add(caller)
 
     def be_agent(self) -> None:
         agent = self.one_of(AGENTS)
@@ -182,6 +191,7 @@ class HabitsDraw(Draw):
             self.phones = [number for number in PHONES if number not in EDITS[script]]
             self.backups = []  # they may hold forwards of the removed phones
         self.steps += [Down(self.chance(0.5)), Edit(script), Up()]
+        self.off_hook.clear()
 
     def play_scenario(self) -> None:
         """A supplied scenario takes half a minute, so a sequence has at most one."""
@@ -221,9 +231,11 @@ class HabitsDraw(Draw):
 
     def mend(self) -> None:
         """A cluster is rightly not healthy while an agent is logged out by hand, or a preserved call keeps its phone from registering."""
+        self.loose_ends += [step for number in sorted(self.off_hook) for step in hang_up(number)]
         if self.loose_ends:
             self.steps += [Command(["heal"]), *self.loose_ends]
             self.loose_ends = []
+            self.off_hook.clear()
         super().mend()
 
     def sequence(self) -> Sequence:
