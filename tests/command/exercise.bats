@@ -69,6 +69,13 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: each request to a hung server is told once" {
+    file 'servers: 3' 'when:' '  - {step: break, target: S1, how: hang}' '  - {step: write, target: S1, value: 2}' \
+        '  - {step: read, target: S1, read: local}' '  - {step: heal}'
+    play ./mine.yaml --json | jq_true '[.raft.operations[].kind] == ["write", "read"] and (.ending.cost | test("unanswered") | not)'
+}
+
+# bats test_tags=computes
 @test "exercise: one to seven servers all vote, and one without a log of its own is in the highest term" {
     for n in 1 2 4 7; do
         file "servers: $n" 'when: [{step: write, target: leader, number: 7, value: x}, {step: read, target: S1, value: x}]'

@@ -169,20 +169,39 @@ void raft_story_take_request(struct raft_story *s, const struct request *r)
     }
 }
 
-/* A node that hung gets the request when it wakes up. */
-static bool was_heard_later(const struct raft_story *s, const struct request *r)
+static bool asks_the_same(const struct request *a, const struct request *b)
 {
+    return a->kind == b->kind && strcmp(a->key, b->key) == 0 &&
+           (a->kind != REQUEST_WRITE || strcmp(a->value, b->value) == 0);
+}
+
+/* A node that hung gets its requests when it wakes up, in their order. Each that it has logged
+ * stands for only one of them. */
+static bool match_heard_later(struct raft_story *s, const struct request *r)
+{
+    if (r->node.v > NODES_MAX) {
+        return false;
+    }
+
+    uint64_t *next = &s->unmatched_nth[r->node.v];
     for (const struct request *other = s->requests; other < s->requests + s->requests_n; other++) {
-        if (other->by_hand && other->asked_us >= r->asked_us && proc_id_eq(other->node, r->node)) {
-            return other->kind == r->kind && strcmp(other->key, r->key) == 0;
+        if (!other->by_hand || other->asked_us < r->asked_us || other->nth < *next ||
+            !proc_id_eq(other->node, r->node)) {
+            continue;
         }
+        if (!asks_the_same(other, r)) {
+            return false;
+        }
+
+        *next = other->nth + 1;
+        return true;
     }
     return false;
 }
 
 bool raft_story_add_unheard(struct raft_story *s, const struct request *r)
 {
-    if (r->answered_us == REQUEST_NEVER && was_heard_later(s, r)) {
+    if (r->answered_us == REQUEST_NEVER && match_heard_later(s, r)) {
         return false;
     }
     if (s->requests_n == RAFT_STORY_REQUESTS_MAX) {

@@ -26,6 +26,8 @@ struct raft_story {
     struct request requests[RAFT_STORY_REQUESTS_MAX];
     uint32_t elections_n, requests_n;
     bool is_cut; /* a table was full */
+    /* By proc.v: its requests before this `nth` are matched with those sent while it hung. */
+    uint64_t unmatched_nth[NODES_MAX + 1];
 
     struct raft_logs logs;
     struct raft_story_overwritten {
