@@ -76,6 +76,13 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: the entry of a write with a value can be dropped" {
+    file 'servers: 3' 'when:' '  - {step: write, target: S1, value: 7}' '  - {step: drop, sides: "S1 / S2,S3"}' \
+        '  - {step: break, target: S1}' '  - {step: read, target: S2, value: off}'
+    play ./mine.yaml --json | jq_true '.verdict == "pass" and (.raft.operations[0] | .value == "7" and .outcome == "unknown")'
+}
+
+# bats test_tags=computes
 @test "exercise: one to seven servers all vote, and one without a log of its own is in the highest term" {
     for n in 1 2 4 7; do
         file "servers: $n" 'when: [{step: write, target: leader, number: 7, value: x}, {step: read, target: S1, value: x}]'

@@ -160,6 +160,7 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             scenario_workload_await(&p->state);
         }
 
+        p->state.tampers_next = i + 1 < n && scenario_is_tampering(&steps[i + 1]);
         int code = run_step(p, &steps[i]);
         if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;

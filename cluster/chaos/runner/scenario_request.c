@@ -145,7 +145,10 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
         st->mark = SCENARIO_STEP_WARN;
         return OUTCOME_DONE;
     }
-    if (step->value[0] == '\0' || is_watched(st, step)) {
+
+    /* By the time of the answer, an exercise would have no message left to drop. */
+    const bool stays_in_flight = st->tampers_next && raft_only(&st->cluster->topology);
+    if (step->value[0] == '\0' || is_watched(st, step) || stays_in_flight) {
         return scenario_request_send(st, node, &order);
     }
 

@@ -105,6 +105,7 @@ struct scenario_step_state {
     struct scenario_step previous;
     bool has_previous;
     bool past_opening; /* a step other than `time_out` was played */
+    bool tampers_next; /* the next step acts on the messages that this one causes */
     bool here;         /* the cluster is the user's, and may have had orders by hand */
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
