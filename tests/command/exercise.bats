@@ -83,6 +83,16 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: a candidate that loses with a majority of the votes is told why" {
+    file 'servers: 3' 'when: [{step: cut, sides: "S2,S3 / S1", one_way: true}, {step: time_out, target: S1}]'
+    run -0 play
+    [[ "$output" == *"S1 loses with 3 of 3 votes"*"but too few of them reach it in time"*"term 3"* ]]
+
+    run -0 play "$EXERCISES/split-vote.yaml"
+    [[ "$output" != *"too few"* ]]
+}
+
+# bats test_tags=computes
 @test "exercise: one to seven servers all vote, and one without a log of its own is in the highest term" {
     for n in 1 2 4 7; do
         file "servers: $n" 'when: [{step: write, target: leader, number: 7, value: x}, {step: read, target: S1, value: x}]'

@@ -141,6 +141,9 @@ static void add_election(json_t *rows, const struct topology *t,
     } else {
         json_text_add(text, " with %u of %u votes: ", members_count(votes), count_voters(e));
         add_names(text, t, votes);
+        if (!e->won && 2 * members_count(votes) > count_voters(e)) {
+            add_row(rows, json_string(""), json_string("  but too few of them reach it in time"));
+        }
         add_refusals(rows, t, e);
     }
     add_silent(rows, t, e);
