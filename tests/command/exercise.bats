@@ -155,6 +155,14 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: on a topology with given logs, a first step that needs a leader still gets one" {
+    for first in 'break, target: leader' 'break' 'lead, target: S2'; do
+        file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' "when: [{step: $first, within: 5s, text: first}]"
+        run -0 play
+    done
+}
+
+# bats test_tags=computes
 @test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
     file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
     play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'

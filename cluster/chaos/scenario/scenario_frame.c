@@ -3,6 +3,7 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
+#include "cluster/lab/breaking/target.h"
 #include "node/base/memory.h"
 #include "node/base/name.h"
 
@@ -212,6 +213,21 @@ static bool is_meant_to_break(const struct scenario *s)
            has_fault(s->finally, s->finally_count);
 }
 
+/* Whether the first step is impossible before an election. */
+static bool begins_with_role(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->when_count; i++) {
+        const struct scenario_step *step = &s->when[i];
+        if (step->step == SCENARIO_BREAK && step->target[0] == '\0') {
+            return target_is_role(s->target);
+        }
+        if (!scenario_is_caption(step)) {
+            return step->step == SCENARIO_LEAD || scenario_steps_names_role(step);
+        }
+    }
+    return false;
+}
+
 static void complete_scenario(struct scenario *s)
 {
     const bool classroom = s->lesson > 0 || s->actions_count > 0;
@@ -222,7 +238,7 @@ static void complete_scenario(struct scenario *s)
     take_head(s, frame);
 
     /* While the cluster became healthy, a leader would make the given logs equal. */
-    if (s->logs_count == 0) {
+    if (s->logs_count == 0 || begins_with_role(s)) {
         TAKE_IF_MISSING(s, frame, given);
     } else if (s->given_count == 0) {
         s->start_together = true;
