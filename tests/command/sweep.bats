@@ -350,3 +350,8 @@ END
     grep -q 'a trial on real processes' out/sweep.html
     [ -z "$(processes_of "$REHOME_HOME")" ]
 }
+
+@test "sweep: a row loses its label if the command line sets what that label names" {
+    run -0 "$REHOME" sweep reads --vary raft.reads=index --seeds 1 --jobs 1 --quiet
+    [[ "$output" == *"The three ways"* && "$output" != *$'\n'"entry "* ]]
+}

@@ -162,6 +162,14 @@ static void take_part(const struct sweep_ask *ask, const struct experiment_part 
             ret->written.labels.at_count = 0;
         }
     }
+
+    /* A label may name a value that the command line has replaced. */
+    for (uint32_t i = 0; i < written->along.at_count; i++) {
+        const struct setting along = setting_of(written->along.at[i]);
+        if (is_among(along.name, ask->settings, ask->settings_n)) {
+            ret->written.labels.at_count = 0;
+        }
+    }
 }
 
 /* What the command line varies replaces the parts of the file. What it only sets changes them. */
