@@ -355,3 +355,9 @@ END
     run -0 "$REHOME" sweep reads --vary raft.reads=index --seeds 1 --jobs 1 --quiet
     [[ "$output" == *"The three ways"* && "$output" != *$'\n'"entry "* ]]
 }
+
+@test "sweep: a value for the file's fault leaves out the parts that play another fault" {
+    run -0 --separate-stderr "$REHOME" sweep reads --vary slow.latency=5ms --seeds 1 --jobs 1 --quiet
+    [[ "$output" == *"Slow links, at a follower"* && "$output" != *"Slow disks"* ]]
+    [[ "$stderr" == *"part 5 is left out, because it has no slow.latency"* ]]
+}

@@ -172,6 +172,30 @@ static void take_part(const struct sweep_ask *ask, const struct experiment_part 
     }
 }
 
+/* The setting of the command line that is about the file's only fault, if the part plays another
+ * fault in its place; else NULL. */
+static const char *find_unfit(const struct sweep *s, const struct experiment_part *written)
+{
+    if (s->scenario->faults_count != 1) {
+        return NULL;
+    }
+
+    const char *word = fault_word(s->scenario->faults[0].fault);
+    bool replaces = false;
+    for (uint32_t i = 0; i < written->set.at_count; i++) {
+        const struct setting own = setting_of(written->set.at[i]);
+        replaces |= strcmp(own.name, "faults.1.fault") == 0 && strcmp(own.values[0], word) != 0;
+    }
+
+    for (uint32_t i = 0; i < s->ask.settings_n && replaces; i++) {
+        const char *name = s->ask.settings[i].name;
+        if (strncmp(name, word, strlen(word)) == 0 && name[strlen(word)] == '.') {
+            return name;
+        }
+    }
+    return NULL;
+}
+
 /* What the command line varies replaces the parts of the file. What it only sets changes them. */
 static int plan_parts(struct sweep *s)
 {
@@ -196,9 +220,17 @@ static int plan_parts(struct sweep *s)
         return add_rows(s, own);
     }
 
-    for (; s->parts_n < s->experiment->parts_count; s->parts_n++) {
-        take_part(&s->ask, &s->experiment->parts[s->parts_n], &s->parts[s->parts_n]);
-        TRY(add_rows(s, &s->parts[s->parts_n]));
+    for (uint32_t i = 0; i < s->experiment->parts_count; i++) {
+        const struct experiment_part *written = &s->experiment->parts[i];
+        const char *unfit = i > 0 ? find_unfit(s, written) : NULL; /* one part must remain */
+        if (unfit != NULL) {
+            outcome_progress("warning: part %u is left out, because it has no %s", i + 1, unfit);
+            continue;
+        }
+
+        struct sweep_part *part = &s->parts[s->parts_n++];
+        take_part(&s->ask, written, part);
+        TRY(add_rows(s, part));
     }
     return OUTCOME_DONE;
 }
