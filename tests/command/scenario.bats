@@ -430,6 +430,19 @@ END
     [ "$(jq '.events | group_by(.value) | map(last | select(.value2 == 2)) | length' states)" = 5 ]
 }
 
+@test "the step register waits for a phone if all are in a call" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" topology new site.yaml --servers pub,sub1,sub2 --phones 4 --agents 4 --quiet </dev/null
+    cat >busy.yaml <<'END'
+topology: site.yaml
+when:
+  - {step: look_on, within: 10s, text: callers queue}
+  - {step: register}
+END
+    sed -i -e '/^traffic:/,/^$/d' -e '$a traffic: {agent_calls_per_second: 5, talk: 1s, wrapup: 100ms, ring: 3s}' site.yaml
+    run -0 "$REHOME" sim --scenario ./busy.yaml --seeds 1..5 --quiet
+}
+
 @test "a cut of the private network that parts no pair is no pass" {
     printf '%s\n' 'name: own' 'title: No cut' 'topology: small' >"$BATS_TEST_TMPDIR/own.yaml"
     echo 'faults: [{at: 0s, for: 3s, fault: private, sides: "sub1 / sub2"}]' >>"$BATS_TEST_TMPDIR/own.yaml"

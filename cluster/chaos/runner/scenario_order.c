@@ -15,15 +15,18 @@
 #include <stdlib.h>
 
 #define PHONES_TRIED 64
+#define IDLE_POLL_MS 20   /* an overloaded agent is idle only for its wrap-up */
 #define LEAD_MS      5000 /* longer than four elections */
 
 /* -- Orders to one process. -- */
 
-static int register_phone(struct scenario_step_state *st)
+/* REASON_NONE if a phone registers again; otherwise REASON_BUSY if one could do so later. */
+static enum reason register_first_idle(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_REGISTER};
     struct device_info phone;
+    enum reason best = REASON_OUT_OF_SERVICE;
 
     for (struct device_id id = {1};
          id.v <= PHONES_TRIED && topology_device(t, id, &phone) && phone.kind == DEVICE_KIND_PHONE;
@@ -36,10 +39,31 @@ static int register_phone(struct scenario_step_state *st)
         const struct operator_ask *ask =
             operator_ask_one(st->client, phone.fleet, &order, st->ops->notice_ms);
         if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE) {
-            return OUTCOME_DONE;
+            return REASON_NONE;
+        }
+        if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_BUSY) {
+            best = REASON_BUSY;
         }
     }
-    return outcome_error(OUTCOME_NO, NULL, "none of the first phones is registered and idle");
+    return best;
+}
+
+static int register_phone(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const struct scenario_step_ops *ops = st->ops;
+    const int64_t until_us = ops->now_us(ops->context) + st->cluster->topology.timers.live_bound.us;
+
+    enum reason reason = register_first_idle(st);
+    while (reason == REASON_BUSY && !scenario_step_is_watched(st, step) &&
+           ops->now_us(ops->context) < until_us && !ops->interrupted(ops->context)) {
+        ops->pass_ms(ops->context, IDLE_POLL_MS);
+        reason = register_first_idle(st);
+    }
+
+    if (reason != REASON_NONE) {
+        return outcome_error(OUTCOME_NO, NULL, "none of the first phones is registered and idle");
+    }
+    return OUTCOME_DONE;
 }
 
 static int change_member(struct scenario_step_state *st, struct proc_id node, bool joins)
@@ -214,7 +238,7 @@ static int tamper(struct scenario_step_state *st, const struct scenario_step *st
 int scenario_order_give(struct scenario_step_state *st, const struct scenario_step *step)
 {
     if (step->step == SCENARIO_REGISTER) {
-        return register_phone(st);
+        return register_phone(st, step);
     }
 
     st->ops->survey(st->ops->context, st->cluster_status);

@@ -271,7 +271,7 @@ static bool needs_leader(const struct scenario_step_state *st, const struct scen
 
 void scenario_pace_await(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    if (st->scenario->lesson > 0 || step->at[0] != '\0' || scenario_is_caption(step)) {
+    if (scenario_step_is_watched(st, step) || scenario_is_caption(step)) {
         return;
     }
 

@@ -13,13 +13,6 @@
 #define NO_FORWARD     "off"
 #define REFUSED        "refused"
 
-/* The steps of a lesson and the actions must return at once, so that the page can show what
- * happens until the answer. */
-static bool is_watched(const struct scenario_step_state *st, const struct scenario_step *step)
-{
-    return st->scenario->lesson > 0 || step->at[0] != '\0';
-}
-
 int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
                           const struct msg *order)
 {
@@ -148,7 +141,7 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
 
     /* By the time of the answer, an exercise would have no message left to drop. */
     const bool stays_in_flight = st->tampers_next && raft_only(&st->cluster->topology);
-    if (step->value[0] == '\0' || is_watched(st, step) || stays_in_flight) {
+    if (step->value[0] == '\0' || scenario_step_is_watched(st, step) || stays_in_flight) {
         return scenario_request_send(st, node, &order);
     }
 
@@ -172,7 +165,7 @@ int scenario_request_read(struct scenario_step_state *st, const struct scenario_
     snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
 
     const bool is_down = note_unheard(st, node, &order.op_command);
-    if (step->value[0] == '\0' && is_watched(st, step) && !is_down) {
+    if (step->value[0] == '\0' && scenario_step_is_watched(st, step) && !is_down) {
         return scenario_request_send(st, node, &order);
     }
 

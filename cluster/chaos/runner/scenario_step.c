@@ -697,6 +697,12 @@ static int64_t starved_us(const struct scenario_step_state *st)
     return st->ops->world == NULL ? tick_starved_us() : 0;
 }
 
+bool scenario_step_is_watched(const struct scenario_step_state *st,
+                              const struct scenario_step *step)
+{
+    return st->scenario->lesson > 0 || step->at[0] != '\0';
+}
+
 void scenario_step_wait_begin(struct scenario_step_state *st)
 {
     if (st->wait.until_us == 0) {

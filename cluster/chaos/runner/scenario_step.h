@@ -128,6 +128,10 @@ MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
 /* Query all processes. An unplugged node still answers the operator, but the cluster cannot reach
  * it, so it is marked as lost. */
 void scenario_step_survey(struct scenario_step_state *st);
+/* The steps of a lesson and the actions must return at once, so that the page can show what
+ * happens until the answer. */
+bool scenario_step_is_watched(const struct scenario_step_state *st,
+                              const struct scenario_step *step);
 /* A step is one wait, unless it begins others, as for each order of a list of faults. Once a wait
  * has ended, both functions leave it alone until the next step. */
 void scenario_step_wait_begin(struct scenario_step_state *st);
