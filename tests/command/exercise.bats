@@ -163,6 +163,15 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: on a topology with given logs, a later step waits for the leader or the phone that it needs" {
+    for second in 'break, target: leader' 'lead, target: S2' register; do
+        file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' \
+            "when: [{step: time_out, target: S1}, {step: $second, within: 5s, text: second}]"
+        run -0 play
+    done
+}
+
+# bats test_tags=computes
 @test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
     file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
     play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'

@@ -20,13 +20,12 @@
 
 /* -- Orders to one process. -- */
 
-/* REASON_NONE if a phone registers again; otherwise REASON_BUSY if one could do so later. */
-static enum reason register_first_idle(struct scenario_step_state *st)
+/* Returns whether a phone was registered and idle. */
+static bool register_first_idle(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_REGISTER};
     struct device_info phone;
-    enum reason best = REASON_OUT_OF_SERVICE;
 
     for (struct device_id id = {1};
          id.v <= PHONES_TRIED && topology_device(t, id, &phone) && phone.kind == DEVICE_KIND_PHONE;
@@ -39,13 +38,10 @@ static enum reason register_first_idle(struct scenario_step_state *st)
         const struct operator_ask *ask =
             operator_ask_one(st->client, phone.fleet, &order, st->ops->notice_ms);
         if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE) {
-            return REASON_NONE;
-        }
-        if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_BUSY) {
-            best = REASON_BUSY;
+            return true;
         }
     }
-    return best;
+    return false;
 }
 
 static int register_phone(struct scenario_step_state *st, const struct scenario_step *step)
@@ -53,15 +49,13 @@ static int register_phone(struct scenario_step_state *st, const struct scenario_
     const struct scenario_step_ops *ops = st->ops;
     const int64_t until_us = ops->now_us(ops->context) + st->cluster->topology.timers.live_bound.us;
 
-    enum reason reason = register_first_idle(st);
-    while (reason == REASON_BUSY && !scenario_step_is_watched(st, step) &&
-           ops->now_us(ops->context) < until_us && !ops->interrupted(ops->context)) {
+    while (!register_first_idle(st)) {
+        if (scenario_step_is_watched(st, step) || ops->now_us(ops->context) >= until_us ||
+            ops->interrupted(ops->context)) {
+            return outcome_error(OUTCOME_NO, NULL,
+                                 "none of the first phones is registered and idle");
+        }
         ops->pass_ms(ops->context, IDLE_POLL_MS);
-        reason = register_first_idle(st);
-    }
-
-    if (reason != REASON_NONE) {
-        return outcome_error(OUTCOME_NO, NULL, "none of the first phones is registered and idle");
     }
     return OUTCOME_DONE;
 }

@@ -288,6 +288,14 @@ void scenario_pace_await(struct scenario_step_state *st, const struct scenario_s
     st->past_opening = st->past_opening || step->step != SCENARIO_TIME_OUT;
 }
 
+void scenario_pace_await_leader(struct scenario_step_state *st, const struct scenario_step *step)
+{
+    const bool needs_one = step->step == SCENARIO_LEAD || names_role(st, step);
+    if (needs_one && !scenario_step_is_watched(st, step)) {
+        (void)await(st, is_led, patience_us(st));
+    }
+}
+
 /* -- Steps. -- */
 
 /* A server refuses all votes for one election timeout after it has heard a leader. A timer cannot

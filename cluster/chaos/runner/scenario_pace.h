@@ -10,6 +10,9 @@
 
 /* Let the time pass that must pass before the step. A lesson or an action sets its own pace. */
 void scenario_pace_await(struct scenario_step_state *st, const struct scenario_step *step);
+/* Wait only for the leader that the step needs. That is for given logs on a site with phones, where
+ * the steps begin before any election too. */
+void scenario_pace_await_leader(struct scenario_step_state *st, const struct scenario_step *step);
 /* The step `time_out`; `cluster_status` must be fresh. Prints any error. */
 MUST_CHECK int scenario_pace_time_out(struct scenario_step_state *st, struct proc_id node);
 /* The step `lead`, which holds an election if nobody can hand over. Outcomes as

@@ -71,6 +71,8 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
     char error[CLUSTER_STATUS_WHY_LEN] = "";
     if (raft_only(&p->state.cluster->topology)) {
         scenario_pace_await(&p->state, step);
+    } else if (p->state.scenario->logs_count > 0) {
+        scenario_pace_await_leader(&p->state, step);
     }
 
     outcome_capture(error, sizeof error);
