@@ -47,3 +47,25 @@ END
     [ "$(share split-cti sub1/rest)" = 0.5 ]
     [ "$(share default sub1/sub2)" = 0.5 ]
 }
+
+# judged FAULT CALLS...: what is found if one seed after another has so many of the usual 100 calls.
+judged() {
+    PYTHONPATH=$BATS_TEST_DIRNAME/../sim/lasting python3 -B - "$@" <<'END'
+import sys
+from argparse import Namespace
+import run
+from cases import Case, Fault, variant
+
+how, *calls = sys.argv[1:]
+case = Case(variant(3, "islands", False), "pub", (Fault(how, "sub1"),))
+run.play = lambda options, seed, case: run.Outcome("", {"agents": run.Service(1, int(calls[seed]))})
+outcome = run.play_enough(Namespace(seed=0), {case.site: {"agents": 100}}, case)
+print(*run.problems_of(case, outcome, {"agents": 100}) or ["none"])
+END
+}
+
+@test "only under packet loss may the next seeds make up for too few calls, and they must do so" {
+    [ "$(judged "slow loss=30%" 45 80 80)" = none ]
+    [ "$(judged "slow loss=30%" 40 50 51)" = "agents: 47 calls instead of 100" ]
+    [ "$(judged crash 45 80 80)" = "agents: 45 calls instead of 100" ]
+}
