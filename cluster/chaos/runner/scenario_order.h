@@ -5,7 +5,8 @@
 
 #include "cluster/chaos/runner/scenario_step.h"
 
-/* In a simulation this takes no time, unless it waits for an answer or an idle phone. Prints why it cannot be done. */
+/* In a simulation this takes no time, unless it waits for an answer or an idle phone. Prints why
+ * it cannot be done. */
 MUST_CHECK int scenario_order_give(struct scenario_step_state *state,
                                    const struct scenario_step *step);
 /* The step `lead`. Outcomes as scenario_step_run. */
