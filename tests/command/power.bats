@@ -79,3 +79,26 @@ teardown() {
     wait "$command"
     "$REHOME" faults --json | jq_true '.faults == []'
 }
+
+@test "a scenario's fault ends if ssh has failed early in it, and works again" {
+    local lost=$BATS_TEST_TMPDIR/lost shell=$BATS_TEST_TMPDIR/shell said=$BATS_TEST_TMPDIR/said command
+    "$REHOME" heal --quiet
+    mv "$bin/ssh" "$bin/sound-ssh"
+    stand_in ssh "case \" \$* \" in *' pub '*) [ ! -e '$lost' ] || exit 255; echo \$\$ >'$shell' ;; esac; exec sound-ssh \"\$@\""
+    printf '%s\n' 'topology: small' 'exact: true' 'given: [{step: healthy, within: 30s, text: healthy}]' \
+        'faults: [{at: 0s, for: 10s, fault: hang, target: pub}, {at: 3s, for: 200ms, fault: hang, target: pgb}]' \
+        'when: [{step: faults, within: 10s, text: played}]' 'then: [{step: traffic_off, within: 5s, text: no calls}]' \
+        'finally: [{step: quorum, within: 5s, text: quorum}]' >"$BATS_TEST_TMPDIR/mine.yaml"
+
+    "$REHOME" scenario run "$BATS_TEST_TMPDIR/mine.yaml" --here >"$said" 2>&1 3>&- &
+    command=$!
+    eventually 30 grep -q hang "$REHOME_HOME"/clusters/*/faults.json
+    touch "$lost"
+    kill "$(cat "$shell")"
+    eventually 30 grep -q 'pub cannot be reached' "$said"
+    rm "$lost"
+
+    wait "$command" || true # so short a run may be inconclusive
+    grep -q 'ok    played: 2 of 2' "$said"
+    "$REHOME" faults --json | jq_true '.faults == []'
+}

@@ -2,6 +2,7 @@
 
 #include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/machines.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
@@ -24,7 +25,8 @@ static int64_t now_us(void *context)
 
 static void pass_ms(void *context, uint32_t ms)
 {
-    (void)context;
+    const struct scenario_live *live = context;
+    machines_try_silent(live->cluster);
     tick_sleep_ms(ms);
 }
 
@@ -38,7 +40,7 @@ static bool interrupted(void *context)
 static void pass_until(void *context, int64_t at_us)
 {
     for (int64_t now = tick_now_us(); now < at_us && !interrupted(context); now = tick_now_us()) {
-        tick_sleep_ms((uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
+        pass_ms(context, (uint32_t)min((at_us - now + 999) / 1000, NAP_MS));
     }
 }
 

@@ -486,6 +486,15 @@ static void try_again(const struct cluster *c, struct proc_id id)
     to->owed_us = tick_now_us() + MACHINES_ASK_MS * INT64_C(1000) * slowdown_of(&c->topology);
 }
 
+void machines_try_silent(const struct cluster *c)
+{
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        if (machines_is_silent(c, id) && !machines_is_off(c, topology_name(&c->topology, id))) {
+            try_again(c, id);
+        }
+    }
+}
+
 static void job_send(const struct cluster *c, struct machines_job *job)
 {
     struct shell *s = NULL;

@@ -77,6 +77,10 @@ bool machines_is_late(const struct cluster *c, struct proc_id id);
 /* Wait until the late ones among these machines (a proc_set) have answered or failed. */
 void machines_await_late(const struct cluster *c, uint64_t procs);
 
+/* Go on trying the silent machines, without waiting. A command that runs no job for long calls this
+ * meanwhile, or its next job would skip a machine that has long been back. */
+void machines_try_silent(const struct cluster *c);
+
 /* Close a machine's shell, and forget any failure. */
 void machines_forget(const struct cluster *c, struct proc_id id);
 
