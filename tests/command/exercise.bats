@@ -172,6 +172,15 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: on a topology with given logs, a list of faults that cannot wait finds a healthy cluster" {
+    for target in leader S2; do
+        file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' 'exact: true' \
+            "faults: [{at: 0s, for: 2s, fault: crash, target: $target}]"
+        run -0 play
+    done
+}
+
+# bats test_tags=computes
 @test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
     file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
     play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'
