@@ -181,6 +181,13 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: the printed copy of a file that breaks nothing passes too" {
+    file 'topology: classroom' 'when: [{step: write, target: sub1, number: 1005, value: 1006}]'
+    "$REHOME" sim --scenario ./mine.yaml --seeds 1 --print >copy.yaml
+    run -0 play ./copy.yaml
+}
+
+# bats test_tags=computes
 @test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
     file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
     play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'

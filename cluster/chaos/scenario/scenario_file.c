@@ -145,7 +145,7 @@ static const cyaml_schema_value_t short_schema = {
 
 /* yaml_print cannot print a nested mapping, so a file is printed in two parts, around those. */
 static const cyaml_schema_field_t head_fields[] = {HEAD_FIELDS(ALWAYS), CYAML_FIELD_END};
-static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(ALWAYS, MAYBE), CYAML_FIELD_END};
+static const cyaml_schema_field_t tail_fields[] = {TAIL_FIELDS(MAYBE, MAYBE), CYAML_FIELD_END};
 static const cyaml_schema_value_t head_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, head_fields)};
 static const cyaml_schema_value_t tail_schema = {
@@ -671,7 +671,13 @@ void scenario_file_print(FILE *out, const struct scenario *s)
     } else if (scenario_is_exercise(s)) {
         scenario_servers_print(out, s);
     }
-    yaml_print_mapping(out, &tail_schema, s, keeps_zero);
+
+    /* With the frame's trigger, the copy would need a fault to pass. */
+    struct scenario tail = *s;
+    if (s->breaks_nothing) {
+        tail.triggers_count = 0;
+    }
+    yaml_print_mapping(out, &tail_schema, &tail, keeps_zero);
 }
 
 void scenario_file_free(struct scenario **scenario)
