@@ -59,6 +59,7 @@ refused() {
         '  - {step: drop, sides: S1 / S3}' '  - {step: break, target: S1}' '  - {step: heal, target: S2}' '  - {step: time_out, target: S2}'
     run -1 play ./mine.yaml --json
     jq_true 'any(.checks[]; .id == "LEADER-COMPLETENESS" and .verdict == "fail")' <<<"$output"
+    [[ "$output" != *"report a bug"* ]]
 
     file 'servers: 3' 'when: [{step: write, target: S1, value: 1}, {step: read, target: S2, read: local, value: 1}]'
     run -1 play

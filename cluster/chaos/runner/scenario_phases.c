@@ -329,6 +329,9 @@ json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or
     if (st->scenario->breaks_nothing) {
         json_object_set_new(steps, "breaks_nothing", json_true());
     }
+    if (st->scenario->raft_bug != SCENARIO_BUG_NONE) {
+        json_object_set_new(steps, "raft_bug", json_true());
+    }
 
     json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency));
     json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter));

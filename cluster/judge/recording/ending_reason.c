@@ -360,7 +360,8 @@ static void tell_violation(struct telling *t)
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
                     "promises nothing. Otherwise keep the run and report a bug in rehome.";
-    } else if (json_object_get(t->j->steps, "lesson") == NULL) {
+    } else if (json_object_get(t->j->steps, "lesson") == NULL &&
+               json_object_get(t->j->steps, "raft_bug") == NULL) {
         t->advice = "Unless the evidence shows a flaw of your site, keep "
                     "the run and report a bug in rehome.";
     }
