@@ -189,6 +189,13 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: the ending calls a server without a vote a standby" {
+    file 'servers: 5' 'raft: {voters: 3}' 'when: [{step: write, target: S1, value: 1}]'
+    run -0 play
+    [[ "$output" == *"S3 follower"*"S4 standby"*"S5 standby"* ]]
+}
+
+# bats test_tags=computes
 @test "exercise: with phones, the ending begins its figures with the stale reads, but only if the file reads" {
     file 'topology: lesson-three' 'writes: 10' 'faults: [{at: 0s, for: 3s, fault: partition, sides: leader / rest}]'
     play ./mine.yaml --json | jq_true '.ending.lines | keys_unsorted == ["phones"]'

@@ -7,6 +7,8 @@
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
+#include <string.h>
+
 #define SPELT_OUT_MAX 12 /* entries of one term in a row; more are counted */
 
 /* Takes both references. */
@@ -261,6 +263,15 @@ static void add_overwritten(json_t *text, const struct raft_story_overwritten *o
     }
 }
 
+/* Raft itself calls every server a follower that neither leads nor stands. */
+static const char *role_of(const struct run_figures *f, struct proc_id node)
+{
+    const char *state = raft_json_state(f, node);
+    const enum membership is = members_of(f->effects.state.members, node);
+    const bool follows = strcmp(state, raft_role_text(RAFT_STATE_FOLLOWER)) == 0;
+    return follows && is != MEMBERSHIP_VOTER ? membership_text(is) : state;
+}
+
 static json_t *log_rows(const struct run_figures *f)
 {
     const struct topology *t = f->effects.state.topology;
@@ -273,7 +284,7 @@ static json_t *log_rows(const struct run_figures *f)
                       (long long)max(f->effects.state.procs[id.v].raft.committed, 0));
         add_overwritten(text, &f->story->overwritten[id.v]);
 
-        add_row(rows, json_sprintf("%s %s", topology_name(t, id), raft_json_state(f, id)), text);
+        add_row(rows, json_sprintf("%s %s", topology_name(t, id), role_of(f, id)), text);
     }
     return rows;
 }
