@@ -361,3 +361,8 @@ END
     [[ "$output" == *"Slow links, at a follower"* && "$output" != *"Slow disks"* ]]
     [[ "$stderr" == *"part 5 is left out, because it has no slow.latency"* ]]
 }
+
+@test "sweep: so does an amount that the other fault does not take" {
+    run -0 --separate-stderr "$REHOME" sweep reads --vary faults.1.jitter=2ms --seeds 1 --jobs 1 --quiet
+    [[ "$stderr" == *"part 5 is left out, because it has no faults.1.jitter"* ]]
+}

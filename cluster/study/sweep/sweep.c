@@ -172,6 +172,19 @@ static void take_part(const struct sweep_ask *ask, const struct experiment_part 
     }
 }
 
+/* Whether the setting is an amount of the first fault that this kind does not take. */
+static bool is_foreign_amount(const char *name, enum fault_kind kind)
+{
+    for (enum fault_params_part part = 0; part < FAULT_PARAMS_PARTS; part++) {
+        char own[NAME_LEN];
+        snprintf(own, sizeof own, "faults.1.%s", fault_params_word(part));
+        if (strcmp(name, own) == 0) {
+            return (fault_params_parts(kind) & (1u << part)) == 0;
+        }
+    }
+    return false;
+}
+
 /* The setting of the command line that is about the file's only fault, if the part plays another
  * fault in its place; else NULL. */
 static const char *find_unfit(const struct sweep *s, const struct experiment_part *written)
@@ -181,15 +194,18 @@ static const char *find_unfit(const struct sweep *s, const struct experiment_par
     }
 
     const char *word = fault_word(s->scenario->faults[0].fault);
-    bool replaces = false;
+    enum fault_kind other = FAULT_NONE;
     for (uint32_t i = 0; i < written->set.at_count; i++) {
         const struct setting own = setting_of(written->set.at[i]);
-        replaces |= strcmp(own.name, "faults.1.fault") == 0 && strcmp(own.values[0], word) != 0;
+        if (strcmp(own.name, "faults.1.fault") == 0 && strcmp(own.values[0], word) != 0) {
+            other = fault_named(own.values[0]);
+        }
     }
 
-    for (uint32_t i = 0; i < s->ask.settings_n && replaces; i++) {
+    for (uint32_t i = 0; i < s->ask.settings_n && other != FAULT_NONE; i++) {
         const char *name = s->ask.settings[i].name;
-        if (strncmp(name, word, strlen(word)) == 0 && name[strlen(word)] == '.') {
+        const bool of_kind = strncmp(name, word, strlen(word)) == 0 && name[strlen(word)] == '.';
+        if (of_kind || is_foreign_amount(name, other)) {
             return name;
         }
     }
