@@ -359,10 +359,10 @@ END
 @test "sweep: a value for the file's fault leaves out the parts that play another fault" {
     run -0 --separate-stderr "$REHOME" sweep reads --vary slow.latency=5ms --seeds 1 --jobs 1 --quiet
     [[ "$output" == *"Slow links, at a follower"* && "$output" != *"Slow disks"* ]]
-    [[ "$stderr" == *"part 5 is left out, because it has no slow.latency"* ]]
+    [[ "$stderr" == *"part 5 is left out, because it replaces the fault of slow.latency"* ]]
 }
 
-@test "sweep: so does an amount that the other fault does not take" {
-    run -0 --separate-stderr "$REHOME" sweep reads --vary faults.1.jitter=2ms --seeds 1 --jobs 1 --quiet
-    [[ "$stderr" == *"part 5 is left out, because it has no faults.1.jitter"* ]]
+@test "sweep: so does a field of the fault by its number" {
+    run -0 --separate-stderr "$REHOME" sweep reads --vary faults.1.net=private --seeds 1 --jobs 1 --quiet
+    [[ "$stderr" == *"part 5 is left out, because it replaces the fault of faults.1.net"* ]]
 }

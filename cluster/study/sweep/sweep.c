@@ -15,6 +15,7 @@
 
 #define USUAL_SEEDS 100
 #define HELP        "rehome sweep --help"
+#define FIRST_FAULT "faults.1."
 
 /* -- The file. -- */
 
@@ -172,19 +173,6 @@ static void take_part(const struct sweep_ask *ask, const struct experiment_part 
     }
 }
 
-/* Whether the setting is an amount of the first fault that this kind does not take. */
-static bool is_foreign_amount(const char *name, enum fault_kind kind)
-{
-    for (enum fault_params_part part = 0; part < FAULT_PARAMS_PARTS; part++) {
-        char own[NAME_LEN];
-        snprintf(own, sizeof own, "faults.1.%s", fault_params_word(part));
-        if (strcmp(name, own) == 0) {
-            return (fault_params_parts(kind) & (1u << part)) == 0;
-        }
-    }
-    return false;
-}
-
 /* The setting of the command line that is about the file's only fault, if the part plays another
  * fault in its place; else NULL. */
 static const char *find_unfit(const struct sweep *s, const struct experiment_part *written)
@@ -194,18 +182,16 @@ static const char *find_unfit(const struct sweep *s, const struct experiment_par
     }
 
     const char *word = fault_word(s->scenario->faults[0].fault);
-    enum fault_kind other = FAULT_NONE;
+    bool replaces = false;
     for (uint32_t i = 0; i < written->set.at_count; i++) {
         const struct setting own = setting_of(written->set.at[i]);
-        if (strcmp(own.name, "faults.1.fault") == 0 && strcmp(own.values[0], word) != 0) {
-            other = fault_named(own.values[0]);
-        }
+        replaces |= strcmp(own.name, FIRST_FAULT "fault") == 0 && strcmp(own.values[0], word) != 0;
     }
 
-    for (uint32_t i = 0; i < s->ask.settings_n && other != FAULT_NONE; i++) {
+    for (uint32_t i = 0; i < s->ask.settings_n && replaces; i++) {
         const char *name = s->ask.settings[i].name;
         const bool of_kind = strncmp(name, word, strlen(word)) == 0 && name[strlen(word)] == '.';
-        if (of_kind || is_foreign_amount(name, other)) {
+        if (of_kind || strncmp(name, FIRST_FAULT, strlen(FIRST_FAULT)) == 0) {
             return name;
         }
     }
@@ -240,7 +226,8 @@ static int plan_parts(struct sweep *s)
         const struct experiment_part *written = &s->experiment->parts[i];
         const char *unfit = i > 0 ? find_unfit(s, written) : NULL; /* one part must remain */
         if (unfit != NULL) {
-            outcome_progress("warning: part %u is left out, because it has no %s", i + 1, unfit);
+            outcome_progress("warning: part %u is left out, because it replaces the fault of %s",
+                             i + 1, unfit);
             continue;
         }
 
