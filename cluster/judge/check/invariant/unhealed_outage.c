@@ -3,6 +3,7 @@
 #include "cluster/judge/check/history/actual_service.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/outages.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 
@@ -75,6 +76,45 @@ static struct users count_devices(const struct expected_service *p)
 
 /* -- Callers and agents. A PG pair is out if it serves none of them. -- */
 
+static bool is_logout(const struct event *state)
+{
+    return event_agent_state_state(state) == AGENT_STATE_LOGGED_OFF;
+}
+
+/* Whether the agent has been logged in at some time since the first fault. */
+static bool has_worked(const struct expected_service *p, const struct topology_agent *agent)
+{
+    const struct event *state = actual_service_agent_state(p, agent);
+    const struct history_outage *fault = history_fault(p->h);
+    return state != NULL && (!is_logout(state) || (fault != NULL && state->at.us >= fault->from));
+}
+
+/* Whether the agent would be at work, but for the faults. */
+static bool is_on_duty(const struct expected_service *p, const struct topology_agent *agent)
+{
+    const struct event *state = actual_service_agent_state(p, agent);
+    return has_worked(p, agent) &&
+           (!is_logout(state) || event_agent_state_code(state) == LOGOUT_PHONE_LOST);
+}
+
+/* Whether an agent who takes the number's calls has worked; if none, no fault took its service. A
+ * skill group without agents counts as served by any agent. */
+static bool had_agents(const struct expected_service *p, const struct topology_dialled *number)
+{
+    const struct topology *t = p->h->topology;
+    bool staffed = false;
+    bool others = false;
+
+    for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {
+        if (agent->skill == number->skill && has_worked(p, agent)) {
+            return true;
+        }
+        staffed = staffed || agent->skill == number->skill;
+        others = others || has_worked(p, agent);
+    }
+    return !staffed && others;
+}
+
 static bool is_agent_blocked(const struct expected_service *p, const struct topology_agent *agent)
 {
     struct device_info phone;
@@ -102,8 +142,7 @@ static struct users count_agents(const struct expected_service *p, uint32_t pair
         }
 
         const bool talks = history_busy_until(p->h, agent->phone, p->at) > p->at;
-        all.stranded +=
-            !talks && actual_service_agent_state(p, agent) != NULL && is_agent_blocked(p, agent);
+        all.stranded += !talks && is_on_duty(p, agent) && is_agent_blocked(p, agent);
     }
     return all;
 }
@@ -147,7 +186,7 @@ static struct users count_numbers(const struct expected_service *p, uint32_t pai
         if (actual_service_of_number(p, i)) {
             return (struct users){.served = 1};
         }
-        all.stranded += is_number_blocked(p, &t->dialled[i]);
+        all.stranded += is_number_blocked(p, &t->dialled[i]) && had_agents(p, &t->dialled[i]);
     }
     return all;
 }

@@ -1,6 +1,8 @@
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/invariant/judges.h"
+#include "cluster/judge/check/invariant/unhealed_outage.h"
 
+#include "node/base/directory.h"
 #include "node/base/wiped.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
@@ -461,6 +463,72 @@ TEST(test_check_live__an_outage_at_the_end_is_found_in_the_events_and_fails_afte
         assert_int_equal(judged_by(check_live_1),
                          lasted < 10 * S ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
         assert_non_null(strstr(result.observed, "no caller could reach an agent at the end"));
+    }
+}
+
+static void log_all_out(uint32_t code, int64_t at)
+{
+    const size_t first = good.events_n;
+    good_run_agents(GOOD_PGA, AGENT_STATE_LOGGED_OFF, 5001, 5000 + AGENTS, at);
+    for (struct event *e = &good_events[first]; e < good_events + good.events_n; e++) {
+        snprintf(e->text, sizeof e->text, "%u", code);
+    }
+}
+
+/* The site survives the loss of one gateway, so that fault is not why no caller gets through. */
+TEST(test_check_live__a_number_whose_agents_left_before_the_faults_has_no_outage)
+{
+    for (int64_t at = CUT - S; at <= CUT + S; at += 2 * S) {
+        begin();
+        log_all_out(LOGOUT_PHONE_LOST, at);
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "entry gw1", CUT);
+        struct event *off = good_run_event(EVENT_GATEWAY_OPEN, GOOD_FLEET, CUT);
+        off->device.v = GOOD_GATEWAY;
+
+        assert_int_equal(judged_by(check_live_1), at < CUT ? VERDICT_PASS : VERDICT_FAIL);
+    }
+    assert_non_null(strstr(result.observed, "no caller could reach an agent at the end"));
+}
+
+/* A CTI client would drive the only agent of a second pair, but has never connected. */
+TEST(test_check_live__a_number_whose_agents_never_logged_in_has_no_outage)
+{
+    for (int logs_in = 0; logs_in <= 1; logs_in++) {
+        begin();
+        const struct proc_id side = add_proc(PROC_PG, SIDE_A);
+        good_topology.procs[side.v - 1].pair = 5001;
+        good_topology.procs[side.v - 1].ctimanager_node = GOOD_SUB2;
+        directory_add_skill(&good_topology, (struct topology_skill){.name = "night", .number = 2});
+        directory_add_dialled(&good_topology,
+                              (struct topology_dialled){.number = "2", .skill = 1, .pair = 5001});
+        directory_add_agents(
+            &good_topology,
+            (struct topology_agent){.id = {6001}, .phone = {11}, .skill = 1, .pair = 5001}, 1,
+            false);
+
+        if (logs_in) {
+            good_run_agents(side, AGENT_STATE_READY, 6001, 6001, 2 * S);
+        }
+        good_run_fault(EVENT_FAULT, side, "crash", CUT);
+
+        good_run_finish();
+        const struct unhealed_outage outage = unhealed_outage_find(&good);
+        history_free(&good);
+        assert_string_equal(outage.clause, logs_in ? "1 dialled number had no service" : "");
+    }
+}
+
+/* The pair has no numbers, and a cut keeps the fleet from both of its sides. */
+TEST(test_check_live__agents_who_logged_out_themselves_miss_no_service)
+{
+    for (int forced = 0; forced <= 1; forced++) {
+        begin();
+        good_topology.dialled[0].pair = 5001;
+        cut(GOOD_FLEET, GOOD_PGA, HISTORY_FOREVER);
+        cut(GOOD_FLEET, GOOD_PGB, HISTORY_FOREVER);
+        log_all_out(forced ? LOGOUT_PHONE_LOST : 0, CUT + S);
+
+        assert_int_equal(judged_by(check_live_1), forced ? VERDICT_FAIL : VERDICT_PASS);
     }
 }
 
