@@ -42,13 +42,13 @@ struct server {
     int64_t since_us[NEEDS];
     uint64_t controllers;   /* to which a PG side has a path */
     uint32_t voters_before; /* how many the cluster had when a fault removed this voter; else 0 */
+    const struct event *members; /* by a node's log; NULL if it has named none since its start */
 };
 
 struct watch {
     const struct history *h;
     struct server servers[PROCS_MAX + 1];
     struct members members;
-    uint32_t members_index;
     uint64_t active;      /* PG sides */
     int64_t link_lost_us; /* the last time that any process lost a link */
     struct check_example late;
@@ -259,16 +259,35 @@ static void take_link(struct watch *w, const struct event *e)
     set_met(w, e->proc, NEED_CONTROLLER, s->controllers != 0, e->at.us);
 }
 
+/* The members by the newest entry that a log still has. One that was never committed may be
+ * overwritten, or lost with the power. */
+static struct members newest_members(const struct watch *w)
+{
+    const struct event *newest = NULL;
+    PROC_SET_EACH (id, design_kind(w->h->topology, PROC_NODE)) {
+        const struct event *e = w->servers[id.v].members;
+        if (e != NULL && (newest == NULL || e->epoch > newest->epoch)) {
+            newest = e;
+        }
+    }
+
+    if (newest == NULL) {
+        return members_first(w->h->topology);
+    }
+    return (struct members){event_raft_members_voters(newest), event_raft_members_standbys(newest)};
+}
+
 /* A change of the members takes a step of its own, so every server gets its whole time again. */
 static void take_members(struct watch *w, const struct event *e)
 {
-    if (e->epoch <= w->members_index) {
+    w->servers[e->proc.v].members = e->kind == EVENT_RAFT_MEMBERS ? e : NULL;
+    const struct members members = newest_members(w);
+    if (members_eq(members, w->members)) {
         return;
     }
 
     judge_all(w, e->at.us);
-    w->members = (struct members){event_raft_members_voters(e), event_raft_members_standbys(e)};
-    w->members_index = e->epoch;
+    w->members = members;
 
     PROC_SET_EACH (id, design_kind(w->h->topology, PROC_NODE)) {
         struct server *s = &w->servers[id.v];
@@ -304,6 +323,7 @@ static void take(struct watch *w, const struct event *e)
     switch ((int)e->kind) {
     case EVENT_PROCESS_START:
         take_start(w, e);
+        take_members(w, e);
         break;
     case EVENT_SERVICE_START:
     case EVENT_SERVICE_STOP:

@@ -231,6 +231,32 @@ TEST(test_redundancy__a_replaced_member_must_vote_again_unless_another_took_its_
     }
 }
 
+/* sub1 leads without a majority, so only its log has the entry that takes the vote of sub2. */
+TEST(test_redundancy__a_change_of_members_that_no_log_has_kept_is_void)
+{
+    enum { OVERWRITTEN, NEVER_SYNCED, KEPT, KEPT_BY_ANOTHER, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        good_run_fault(EVENT_FAULT, GOOD_SUB2, "remove", 10 * S);
+        members_become(OTHERS, proc_set_of(GOOD_SUB2), 11 * S);
+        good_run_fault(EVENT_HEAL, GOOD_SUB2, "remove", 15 * S);
+
+        if (c == KEPT_BY_ANOTHER) {
+            members_become(OTHERS, proc_set_of(GOOD_SUB2), 11 * S);
+            good_events[good.events_n - 1].proc = GOOD_PUB;
+        }
+        if (c == OVERWRITTEN || c == KEPT_BY_ANOTHER) {
+            members_become(NODES, 0, 16 * S);
+            good_events[good.events_n - 1].epoch = 1;
+        }
+        if (c == NEVER_SYNCED) {
+            restarts(GOOD_SUB1);
+            good_run_event(EVENT_LEASE_GOT, GOOD_SUB1, 21 * S);
+        }
+        expect(c >= KEPT ? "sub2 was added again, and was no voter" : NULL);
+    }
+}
+
 /* A user's firewall leaves no event of a fault, but the link that it cuts is lost. */
 TEST(test_redundancy__far_from_a_fault_only_a_lost_link_explains_a_lack)
 {
