@@ -85,19 +85,56 @@ uint64_t actual_service_nodes(const struct expected_service *p, struct device_id
 
 /* -- Agents and callers. -- */
 
-/* The side of the pair that controls the calls at `node`, through its CTI Manager; or none. */
+/* The event by which the side's partner took over, if the partner is still active; or NULL. A side
+ * that is cut off does not hear of that, and believes to be active too. */
+static const struct event *replaced_by(const struct expected_service *p, struct proc_id side)
+{
+    const struct history *h = p->h;
+    const size_t end = history_from(h, p->at + 1);
+    const struct event *own = history_last(h, EVENT_PG_ACTIVE, side, end);
+    if (own == NULL || history_kind(h, side) != PROC_PG) {
+        return NULL;
+    }
+
+    PROC_SET_EACH (partner, design_sides(h->topology, side) & ~proc_set_of(side)) {
+        const struct event *other = history_last(h, EVENT_PG_ACTIVE, partner, end);
+        if (history_follows(other, own) && expected_service_is_active(h, partner, p->at)) {
+            return other;
+        }
+    }
+    return NULL;
+}
+
+/* The side of the pair that controls the calls at `node`, through its CTI Manager; or none. Of two,
+ * the controller follows the later one. */
 static struct proc_id side_for(const struct expected_service *p, uint32_t pair, struct proc_id node)
 {
     const struct history *h = p->h;
+    struct proc_id found = {0};
+
     PROC_SET_EACH (side, design_pair(h->topology, pair)) {
         const struct proc_id manager = topology_proc_of(h->topology, side)->ctimanager_node;
         if (expected_service_is_active(h, side, p->at) && reaches(p, side, manager) &&
             history_up(h, manager, SERVICE_CTIMANAGER, p->at) &&
-            history_up(h, manager, SERVICE_CALLMANAGER, p->at) && reaches(p, manager, node)) {
-            return side;
+            history_up(h, manager, SERVICE_CALLMANAGER, p->at) && reaches(p, manager, node) &&
+            (!proc_id_some(found) || replaced_by(p, found) != NULL)) {
+            found = side;
         }
     }
-    return (struct proc_id){0};
+    return found;
+}
+
+/* A side that was replaced logs an agent out for itself alone, unless it still has the desktop. */
+static bool concerns_agent(const struct expected_service *p, const struct topology_agent *agent,
+                           const struct event *state)
+{
+    const struct event *takeover = replaced_by(p, state->proc);
+    if (takeover == NULL || state < takeover) {
+        return true;
+    }
+
+    const struct event *open = last_about(p->h, EVENT_DESKTOP_OPEN, agent->phone, p->at);
+    return open != NULL && proc_id_eq(open->peer, state->proc);
 }
 
 const struct event *actual_service_agent_state(const struct expected_service *p,
@@ -107,7 +144,8 @@ const struct event *actual_service_agent_state(const struct expected_service *p,
     const struct key_index_row row = key_index_of(&h->index.by_value, agent->id.v);
     for (uint32_t i = key_index_before(row, history_from(h, p->at + 1)); i > 0; i--) {
         const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), agent->id)) {
+        if (e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), agent->id) &&
+            concerns_agent(p, agent, e)) {
             return e;
         }
     }

@@ -16,7 +16,7 @@ bool actual_service_has_desktop(const struct expected_service *p, struct device_
 
 /* The nodes that take the calls of a phone, gateway or trunk. */
 uint64_t actual_service_nodes(const struct expected_service *p, struct device_id device);
-/* The agent's last EVENT_AGENT_STATE; NULL if it has never logged in. */
+/* The last EVENT_AGENT_STATE that the agent could see; NULL if it has never logged in. */
 const struct event *actual_service_agent_state(const struct expected_service *p,
                                                const struct topology_agent *agent);
 /* Whether the agent gets calls, and has its desktop. */

@@ -532,6 +532,43 @@ TEST(test_check_live__agents_who_logged_out_themselves_miss_no_service)
     }
 }
 
+/* pga keeps only its CTI Manager, and never hears that pgb has taken over. The loss of a gateway
+ * would be blamed if no caller got through. */
+static void begin_with_two_active_sides(void)
+{
+    begin();
+    cut(GOOD_PGA, GOOD_ICMA, HISTORY_FOREVER);
+    cut(GOOD_PGA, GOOD_FLEET, HISTORY_FOREVER);
+    good_run_activates(GOOD_PGB, GOOD_SUB2, 2, CUT + S);
+    open_desktops(GOOD_PGB, CUT + 2 * S);
+
+    good_run_fault(EVENT_FAULT, GOOD_FLEET, "entry gw1", CUT);
+    good_run_event(EVENT_GATEWAY_OPEN, GOOD_FLEET, CUT)->device.v = GOOD_GATEWAY;
+}
+
+TEST(test_check_live__the_later_of_two_active_sides_serves_the_callers)
+{
+    begin_with_two_active_sides();
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
+
+    cut(GOOD_PGB, GOOD_ICMA, HISTORY_FOREVER);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+}
+
+TEST(test_check_live__a_replaced_side_logs_out_only_the_agents_that_it_has_kept)
+{
+    begin_with_two_active_sides();
+    log_all_out(LOGOUT_PHONE_LOST, CUT + 5 * S);
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
+
+    open_desktops(GOOD_PGA, CUT + 3 * S);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+
+    begin_with_two_active_sides();
+    good_run_agents(GOOD_PGB, AGENT_STATE_LOGGED_OFF, 5001, 5000 + AGENTS, CUT + 5 * S);
+    assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
+}
+
 TEST(test_check_live__a_member_that_is_still_cut_off_is_not_late)
 {
     begin();
