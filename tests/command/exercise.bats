@@ -179,6 +179,10 @@ refused() {
             "faults: [{at: 0s, for: 2s, fault: crash, target: $target}]"
         run -0 play
     done
+
+    file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' 'exact: true' \
+        'when: [{step: faults, within: 10s, text: the list}]' 'faults: [{at: 0s, for: 2s, fault: crash, target: leader}]'
+    run -0 play
 }
 
 # bats test_tags=computes

@@ -239,7 +239,7 @@ static void complete_scenario(struct scenario *s)
 
     /* While the cluster became healthy, a leader would make the given logs equal. But exact faults
      * cannot wait, and would be skipped for lack of a quorum. */
-    const bool cannot_wait = s->exact && s->faults_count > 0 && s->when_count == 0;
+    const bool cannot_wait = s->exact && s->faults_count > 0;
     if (s->logs_count == 0 || begins_with_role(s) || cannot_wait) {
         TAKE_IF_MISSING(s, frame, given);
     } else if (s->given_count == 0) {
