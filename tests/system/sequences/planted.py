@@ -68,10 +68,10 @@ PLANTS = [
     Plant("not down", "down --json", 'echo "it did not work" >&2; exit 74', [Down()]),
     Plant("mended run fails", "down --json", f"down_with . '{REG_1_FAILS}'", [Down()]),
     Plant("outage fails another check", "down --json", f"down_with . '{REG_1_FAILS}'", [OUTAGE, Down()]),
-    Plant("outage is called a bug", "down --json", f"""down_with '.ending = "report a bug"' '{NONE_FAILS}'""", [OUTAGE, Down()]),
-    Plant("outage passes", "down --json", f"""down_with '{{run, verdict: "pass", ending: ""}}' '{NONE_FAILS}'""",
+    Plant("outage is called a bug", "down --json", f"""down_with '.ending.reasons = ["report a bug"]' '{NONE_FAILS}'""", [OUTAGE, Down()]),
+    Plant("outage passes", "down --json", f"""down_with '{{run, verdict: "pass", ending: {{}}}}' '{NONE_FAILS}'""",
           [OUTAGE, Linger(8), Down()]),
-    Plant("long outage does not fail", "down --json", f"""down_with '{{run, verdict: "inconclusive", ending: ""}}' '{NONE_FAILS}'""",
+    Plant("long outage does not fail", "down --json", f"""down_with '{{run, verdict: "inconclusive", ending: {{}}}}' '{NONE_FAILS}'""",
           [OUTAGE, OutlastLimit(), Down()]),
 ]
 
