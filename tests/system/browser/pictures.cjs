@@ -127,7 +127,7 @@ async function impact() {
   if (!only || only === "impact") await impact();
   if (!only || only === "classroom") await visit(`${courseUrl}#run=figure-8&step=6`, figure8, sharp);
   if (!only || only === "call") {
-    const tall = { viewport: { width: 1440, height: 1000 }, ...sharp };
+    const tall = { viewport: { width: 1440, height: 1200 }, ...sharp };
     await stage(["--topology", "small", "--calls-per-second", "0"], call, tall);
   }
   if (only) return;
