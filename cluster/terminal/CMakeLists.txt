@@ -1,5 +1,6 @@
 rehome_library(terminal
     SOURCES
+        abbreviations.c
         advice.c
         columns.c
         frame.c
