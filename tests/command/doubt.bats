@@ -22,6 +22,9 @@ pid_of() { "$REHOME" status --json | jq_true ".nodes[] | select(.name == \"$1\")
 # has_event PROCESS KIND
 has_event() { "$REHOME" events --node "$1" --kind "$2" --json | jq_true '.events != []'; }
 
+# has_pressed KEY
+has_pressed() { "$REHOME" events --node fleet --kind key_pressed --json | jq_true "any(.events[]; .key == \"$1\")"; }
+
 # Plain signals, because `rehome kill` would wait for the effects.
 freeze() {
     stopped+=("$@")
@@ -57,7 +60,7 @@ freeze() {
 
     "$REHOME" phone 1050 hold 2>"$BATS_TEST_TMPDIR/said" &
     presser=$!
-    as_soon_as "$presser" has_event fleet key_pressed || true
+    as_soon_as "$presser" has_pressed hold
     kill -KILL "$node"
     wait "$presser" || true
     cat "$BATS_TEST_TMPDIR/said"
