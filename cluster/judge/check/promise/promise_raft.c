@@ -61,6 +61,27 @@ void promise_raft_split(const struct history *h, struct check_result *ret)
     }
 }
 
+/* Whether the node that failed had installed a snapshot when the leader logged `done`. libraft
+ * answers the leader just before it restores the state, so the node's next event counts too. */
+static bool has_installed(const struct history *h, const struct history_outage *fault,
+                          const struct event *done)
+{
+    for (const struct event *e = h->events + history_from(h, fault->from);
+         e < h->events + h->events_n; e++) {
+        if (!proc_id_eq(e->proc, fault->proc)) {
+            continue;
+        }
+
+        if (e->kind == EVENT_RAFT_SNAPSHOT && strcmp(e->text, "installed") == 0) {
+            return true;
+        }
+        if (e > done) {
+            break;
+        }
+    }
+    return false;
+}
+
 static void caught_up(const struct history *h, bool by_snapshot, struct check_result *ret)
 {
     const int64_t back = incident_returned(h, ret);
@@ -76,13 +97,7 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
         return;
     }
 
-    bool installed = false;
-    for (const struct event *e = h->events + history_from(h, fault->from); e < done; e++) {
-        installed =
-            installed || (e->kind == EVENT_RAFT_SNAPSHOT && proc_id_eq(e->proc, fault->proc) &&
-                          strcmp(e->text, "installed") == 0);
-    }
-
+    const bool installed = has_installed(h, fault, done);
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     const int64_t took_us = event_raft_caught_up_took(done);
     check_report(ret, check_pass_if(ret, installed == by_snapshot && took_us <= bound),

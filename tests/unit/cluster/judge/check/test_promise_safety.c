@@ -167,3 +167,43 @@ TEST(test_promise_safety__a_leader_that_is_cut_off_may_learn_a_term_but_begin_no
         expect(promise_raft_deposed, cases[i].verdict, cases[i].words);
     }
 }
+
+/* sub2 was cut off and is back. Each letter is an event: the leader sees it `c`atch up, it
+ * `a`ppends an entry, or it has `i`nstalled a snapshot. */
+static void returns(const char *order)
+{
+    begin();
+    good_run_fault(EVENT_FAULT, GOOD_SUB2, "unplug", GOOD_MS * (int64_t)(good.events_n + 1));
+    good_run_fault(EVENT_HEAL, GOOD_SUB2, "unplug", GOOD_MS * (int64_t)(good.events_n + 1));
+
+    for (; *order != '\0'; order++) {
+        if (*order == 'c') {
+            add(EVENT_RAFT_CAUGHT_UP, GOOD_PUB, 1, GOOD_MS)->peer = GOOD_SUB2;
+            commits(GOOD_PUB, 2);
+        } else if (*order == 'a') {
+            appends(GOOD_SUB2, 2, 2, "x");
+        } else {
+            snprintf(add(EVENT_RAFT_SNAPSHOT, GOOD_SUB2, 2, 0)->text, EVENT_TEXT_LEN, "installed");
+        }
+    }
+}
+
+TEST(test_promise_safety__the_leader_may_hear_of_a_snapshot_before_it_is_logged_as_installed)
+{
+    static const struct {
+        const char *order;
+        enum verdict by_snapshot, by_log;
+        const char *words;
+    } cases[] = {{"ic", VERDICT_PASS, VERDICT_FAIL, "by a snapshot"},
+                 {"ci", VERDICT_PASS, VERDICT_FAIL, "by a snapshot"},
+                 {"ac", VERDICT_FAIL, VERDICT_PASS, "from the log"},
+                 {"acai", VERDICT_FAIL, VERDICT_PASS, "from the log"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        returns(cases[i].order);
+        expect(promise_raft_by_snapshot, cases[i].by_snapshot, cases[i].words);
+
+        returns(cases[i].order);
+        expect(promise_raft_by_log, cases[i].by_log, cases[i].words);
+    }
+}
