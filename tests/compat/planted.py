@@ -69,6 +69,9 @@ class StandIn:
     def __init__(self, loses_here, loses_there):
         self.loses = {Path("here"): loses_here, RELEASE.program: loses_there}
 
+    def with_other_calls(self, turn):
+        return self
+
     def play(self, program, only=None, goes_on=False):
         steps = only or list(range(10))
         return Played({KEPT: "it is None" if self.loses[program](steps) else ""}, script=str(steps))
@@ -82,7 +85,7 @@ class Habits(unittest.TestCase):
     def test_what_only_the_release_keeps_is_a_difference_and_is_shrunk(self):
         differs, text = self.tell(lambda steps: {3, 6} <= {*steps})
         self.assertTrue(differs)
-        self.assertIn("in 1.3.0, 1005 is kept; here: it is None\n\n[0, 3, 6, 9]", text)
+        self.assertIn("[0, 3, 6, 9]\ndifference: in 1.3.0, 1005 is kept; here: it is None", text)
 
     def test_what_both_lose_is_no_difference(self):
         self.assertEqual(self.tell(lambda steps: True, lambda steps: True), (False, ""))
