@@ -18,6 +18,12 @@ teardown() {
 file() { printf '%s\n' "$@" >mine.yaml; }
 play() { "$REHOME" scenario run "${1:-./mine.yaml}" --backend sim --quiet "${@:2}"; }
 
+# passes [FILE]
+passes() {
+    run -0 --separate-stderr play "${1:-./mine.yaml}" --json
+    jq_true '.verdict == "pass"' <<<"$output"
+}
+
 # refused WORDS LINE...: such a file is refused with these words, and with its place.
 refused() {
     file "${@:2}"
@@ -159,7 +165,7 @@ refused() {
 @test "exercise: on a topology with given logs, a first step that needs a leader still gets one" {
     for first in 'break, target: leader' 'break' 'lead, target: S2'; do
         file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' "when: [{step: $first, within: 5s, text: first}]"
-        run -0 play
+        passes
     done
 }
 
@@ -168,7 +174,7 @@ refused() {
     for second in 'break, target: leader' 'lead, target: S2' register; do
         file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' \
             "when: [{step: time_out, target: S1}, {step: $second, within: 5s, text: second}]"
-        run -0 play
+        passes
     done
 }
 
@@ -177,19 +183,19 @@ refused() {
     for target in leader S2; do
         file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' 'exact: true' \
             "faults: [{at: 0s, for: 2s, fault: crash, target: $target}]"
-        run -0 play
+        passes
     done
 
     file 'topology: lesson-three' 'logs: [{node: S1, terms: [1, 2]}]' 'exact: true' \
         'when: [{step: faults, within: 10s, text: the list}]' 'faults: [{at: 0s, for: 2s, fault: crash, target: leader}]'
-    run -0 play
+    passes
 }
 
 # bats test_tags=computes
 @test "exercise: the printed copy of a file that breaks nothing passes too" {
     file 'topology: classroom' 'when: [{step: write, target: sub1, number: 1005, value: 1006}]'
     "$REHOME" sim --scenario ./mine.yaml --seeds 1 --print >copy.yaml
-    run -0 play ./copy.yaml
+    passes ./copy.yaml
 }
 
 # bats test_tags=computes
