@@ -49,6 +49,7 @@ open_in_spine() {
     eventually 20 "$REHOME" status
 }
 
+# bats test_tags=full
 @test "kill and start complete even if their output pipe closes after the first line" {
     "$REHOME" up --topology small --quiet
     for _ in 1 2 3; do
@@ -76,6 +77,7 @@ open_in_spine() {
     [ "$(open_in_spine sub1 crash)" = 1 ]
 }
 
+# bats test_tags=full
 @test "healing one of two faults on a process leaves the other fault active" {
     "$REHOME" up --topology small --quiet
     "$REHOME" kill sub1 --service ctimanager --no-wait --quiet

@@ -94,6 +94,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [[ "$output" == *"even viewing needs its token"* ]]
 }
 
+# bats test_tags=full
 @test "the event stream resumes by event number after a recorder restart, and missing events are counted" {
     up
     stream() { curl --noproxy '*' -sN -m 30 "$base/api/v1/events?after=0" "${@:2}" | sed -n "/^id: /s///p; /$1/q"; }

@@ -49,6 +49,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     "$REHOME" down --json | jq_true '.verdict != "fail"'
 }
 
+# bats test_tags=full
 @test "a sixth member becomes a standby, and each membership change survives a crash of the leader" {
     sed '/name: sub4/{p;s/sub4/sub5/;s/host: 5/host: 6/}' deploy/topologies/classroom.yaml >"$BATS_TEST_TMPDIR/six.yaml"
     "$REHOME" up --topology "$BATS_TEST_TMPDIR/six.yaml" --quiet
