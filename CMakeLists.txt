@@ -3,7 +3,7 @@
 # A folder has a CMakeLists.txt of its own, which names its sources and its tests; the functions are in
 # deploy/cmake/rehome.cmake.
 cmake_minimum_required(VERSION 3.25)
-project(rehome VERSION 1.5.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
+project(rehome VERSION 2.0.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
 
 option(BUILD_TESTING "build the tests, too" ON)
 enable_testing()
