@@ -6,6 +6,7 @@
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
@@ -151,6 +152,16 @@ static int heal_once(struct view *s, const struct faults *f, bool *ret_again)
     return code;
 }
 
+/* The processes that the undoing of these faults may start. */
+static uint64_t targets_of(const struct view *s, const struct faults *f)
+{
+    uint64_t procs = 0;
+    for (uint32_t i = 0; i < f->n; i++) {
+        procs |= proc_set_of(topology_proc_named(&s->cluster.topology, f->at[i].target));
+    }
+    return procs;
+}
+
 static int heal_all(struct view *s, const struct faults *f)
 {
     bool again = false;
@@ -219,6 +230,8 @@ int command_heal(const struct options *o, struct view *s)
     if (o->args_n > 0) {
         choose(&f, o->args[0]);
     }
+
+    outcome_need(admission_of_some(&s->cluster, &s->cluster_status, targets_of(s, &f)));
 
     outcome_hold_advice();
     int code = heal_all(s, &f);

@@ -5,6 +5,7 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -12,6 +13,7 @@
 #include "node/base/design.h"
 #include "node/base/ingress.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -295,6 +297,9 @@ int command_kill(const struct options *o, struct view *s)
     if (!o->quiet) {
         print_faults(s, faults, all.n);
     }
+    if (for_ms == 0) {
+        break_note_stops(&s->cluster, faults, all.n);
+    }
     if (!o->no_wait) {
         fault_progress_watch(s, faults[0].at_us, FAULT_PROGRESS_STEADY_MS, for_ms, o->quiet);
     }
@@ -450,6 +455,12 @@ static int start_all(const struct options *o, struct view *s)
     const struct targets all = find_targets(o, s);
     const enum service service = read_service();
     break_verify(&s->cluster); /* also for a process that is up already */
+
+    uint64_t procs = 0;
+    for (uint32_t i = 0; i < all.n; i++) {
+        procs |= proc_set_of(topology_proc_named(&s->cluster.topology, all.names[i]));
+    }
+    TRY(admission_of_some(&s->cluster, &s->cluster_status, procs));
 
     /* Start all before waiting for any, because a node gets its lease only from a quorum. */
     for (uint32_t i = 0; i < all.n; i++) {

@@ -6,8 +6,8 @@
 #include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_budget.h"
-#include "cluster/lab/host/disk_quorum.h"
 #include "cluster/lab/host/proc_remote.h"
+#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/query/cluster_view.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/lab/query/label.h"
@@ -453,8 +453,7 @@ int command_status(const struct options *o, struct view *s)
 
     if (s->past == NULL) {
         (void)stored_logs_warn_of_old_era(&s->cluster, &s->cluster_status);
-        (void)disk_quorum_check(&s->cluster, &s->cluster_status);
-        disk_quorum_explain_wait(&s->cluster, &s->cluster_status);
+        (void)admission_explain(&s->cluster, &s->cluster_status);
         controller_wait_explain(&s->cluster, &s->cluster_status);
     }
     faults_free(&faults);

@@ -3,9 +3,10 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/host/controller_wait.h"
-#include "cluster/lab/host/disk_quorum.h"
+#include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
@@ -194,11 +195,8 @@ int fault_progress_lost_disks(struct view *s)
         return OUTCOME_DONE;
     }
 
-    /* The command that started the last node may have been killed before it had decided. */
     status_poll_run(s->client, &s->cluster, PATIENT_MS, &s->cluster_status);
-    TRY(disk_quorum_check(&s->cluster, &s->cluster_status));
-    TRY(disk_quorum_regain(&s->cluster, &s->cluster_status));
-    disk_quorum_explain_wait(&s->cluster, &s->cluster_status);
+    TRY(admission_explain(&s->cluster, &s->cluster_status));
     controller_wait_explain(&s->cluster, &s->cluster_status);
     return OUTCOME_DONE;
 }

@@ -307,6 +307,8 @@ static int restore(struct rescue *r)
             r->content.cluster, r->c->name);
     }
 
+    TRY(disk_plan_check_now(r->c, design_nodes(&r->c->topology)));
+
     const uint64_t answered = r->rebuild.answering;
     TRY(rebuild_stop(&r->rebuild));
     TRY(read_logs(r));
@@ -348,22 +350,10 @@ static int refuse_majority(const struct rescue *r)
         members_names(&r->c->topology, members.voters & r->rebuild.answering, names));
 }
 
-/* The node with the longest of the logs that were read, old or not; none if all are blank. */
-static struct proc_id best_survivor(const struct stored_logs *logs)
-{
-    struct proc_id best = {0};
-    PROC_SET_EACH (id, (logs->read & ~logs->abstaining) | logs->old) {
-        if (!proc_id_some(best) || logs->ends[id.v] > logs->ends[best.v]) {
-            best = id;
-        }
-    }
-    return best;
-}
-
 static int refuse_survivor(const struct rescue *r, const char *why)
 {
     const char *name = name_of(r, r->survivor);
-    const struct proc_id best = best_survivor(r->logs);
+    const struct proc_id best = stored_logs_best(r->logs);
     if (!proc_id_some(best)) {
         return outcome_error(OUTCOME_DATA, "rehome raft restore FILE", "%s is no survivor: %s",
                              name, why);
@@ -560,6 +550,7 @@ static void tell_recovered(const struct rescue *r, uint64_t answered)
 static int recover(struct rescue *r)
 {
     TRY(refuse_majority(r));
+    TRY(disk_plan_check_now(r->c, design_nodes(&r->c->topology)));
     TRY(read_survivor(r));
     if (!is_running(r) && members_majority(r->logs->newest.members, r->logs->read)) {
         return outcome_error(OUTCOME_NO, "rehome up",

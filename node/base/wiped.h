@@ -16,22 +16,20 @@
 #define WIPED_FILE     "wiped"
 #define WIPED_OLD_FILE "wiped-old" /* beside it: the folder is an old copy, and not empty */
 /* A node has forgotten what it promised (node/replica/replica_rejoin.h). It removes the marker when
- * it has the log again. The command does so earlier if no other node has a longer log.
+ * it has the log again. The command does so after a recovery or a restore.
  *
  * A controller side has forgotten which epochs and keys it issued (node/role/icm/mds.h). It removes
  * the marker when it has stored safe ones. An operator does so earlier to give up its partner.
  *
  * The file holds one of the reasons below, or nothing if an operator has made it. */
 #define WIPED_ABSTAINS_FILE "abstains"
-/* There is no majority without a node that abstains. The file holds, as a decimal number, the set
- * of nodes that it may vote for. The node removes it at each start, so the command decides anew. */
-#define WIPED_TRUSTS_FILE "trusts"
 
 /* Where a node's old log is set aside. A recovery may use it as long as the node abstains. */
 #define WIPED_OLD_LOG "raft.old-copy"
 
 #define WIPED_WHY_EMPTY   "its folder was empty"
 #define WIPED_WHY_OLD     "its folder was an old copy"
+#define WIPED_WHY_OLD_LOG "its log was an old copy"
 #define WIPED_WHY_FOREIGN "its folder was foreign"
 #define WIPED_WHY_NO_LOG  "its log or database was gone"
 #define WIPED_WHY_NEW     "it is new to the cluster"

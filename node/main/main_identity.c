@@ -32,13 +32,16 @@ static int write_stamp(const struct main_options *o)
     return err == ERR_OK ? EX_OK : report(o->state_dir, IDENTITY_FILE, err);
 }
 
-/* Another node of this cluster has an old log of it, which a recovery may need. */
-static void keep_as_old_log(const char *dir, const char *aside)
+/* That folder may hold the only copy of a write or a record. Only the command can tell, because it
+ * looks at all folders. */
+static int refuse_neighbour(const struct main_options *o, const struct identity *neighbour)
 {
-    char from[WHOLE_FILE_PATH_LEN], to[WHOLE_FILE_PATH_LEN];
-    snprintf(from, sizeof from, "%s/%s/raft", dir, aside);
-    snprintf(to, sizeof to, "%s/" WIPED_OLD_LOG, dir);
-    err_ignore(whole_file_rename(from, to), "if there is a log, it stays with the other files");
+    log_line(LOG_ERROR, "event=state_unusable path=%s reason=\"it holds the state of %s\"",
+             o->state_dir, neighbour->name);
+    log_next("move that state back to %s; or, if that has it too, empty this folder and create the "
+             "file " WIPED_ABSTAINS_FILE " in it",
+             neighbour->name);
+    return EX_DATAERR;
 }
 
 /* The marker comes first and the stamp last, so after a crash the process repeats this, or at least
@@ -66,9 +69,6 @@ static int set_aside(const struct main_options *o, const struct identity *strang
         return report(dir, aside, ERR_IO);
     }
 
-    if (kind == PROC_NODE && stranger->cluster == o->identity.cluster) {
-        keep_as_old_log(dir, aside);
-    }
     if (state_marker_set(dir, WIPED_FILE) != ERR_OK) {
         return EX_IOERR;
     }
@@ -90,13 +90,15 @@ int main_identity_check(struct main_options *o)
         o->identity.cluster = of_log.cluster;
     }
 
-    if (identity_is_foreign(&of_folder, &o->identity)) {
-        return set_aside(o, &of_folder, false);
+    const bool folder_is_own = !identity_is_foreign(&of_folder, &o->identity);
+    const struct identity *stamp = folder_is_own ? &of_log : &of_folder;
+    if (!identity_is_foreign(stamp, &o->identity)) {
+        return EX_OK;
     }
-    if (identity_is_foreign(&of_log, &o->identity)) {
-        return set_aside(o, &of_log, true);
+    if (stamp->cluster == o->identity.cluster) {
+        return refuse_neighbour(o, stamp);
     }
-    return EX_OK;
+    return set_aside(o, stamp, folder_is_own);
 }
 
 int main_identity_stamp(struct main_options *o, const struct curve_keys *keys)

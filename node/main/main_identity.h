@@ -6,7 +6,8 @@
 
 #include "node/main/main_common.h"
 
-/* Before the folder is used: find `options->identity`, and set a stranger's files aside. */
+/* Before the folder is used: find `options->identity`. Set the files of another cluster aside, and
+ * refuse those of another process of this one. */
 MUST_CHECK int main_identity_check(struct main_options *options);
 /* Then stamp the folder. If neither it nor the host knows the cluster's id, as on hosts that are
  * set up by hand, make one from the operators' key: all hosts arrive at the same, and the stamp

@@ -141,8 +141,8 @@ static void log_recovery_advice(const struct program *p, uint32_t nodes)
                  "empty node; first check that they are all up and current: rehome raft\" "
                  "otherwise=\"if most voters have lost theirs: rehome raft recover NODE\"");
     } else {
-        log_line(LOG_ERROR, "event=raft_alone copy=\"none: without its log the node begins with no "
-                            "forwards and no configuration of its own\"");
+        log_line(LOG_ERROR, "event=raft_alone copy=\"none: only a backup brings the forwards and "
+                            "settings back: rehome raft restore FILE\"");
     }
 
     /* The new marker tells the next start that the node has forgotten its promises. */
@@ -177,32 +177,14 @@ static void note_caught_up(struct program *p)
     }
 }
 
-/* The command may remove the marker. An error of the disk is no proof of that. */
+/* On hosts that were set up by hand, an operator removes the marker in place of a recovery. An
+ * error of the disk is no proof of that. */
 static void note_released(struct program *p)
 {
     if (p->abstains && !state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE) && errno == ENOENT) {
         p->abstains = false;
         replica_rejoin_release(&p->node->member.replica, "an operator lets it vote");
         log_line(LOG_WARN, "event=raft_majority_lost action=\"votes without its log\"");
-    }
-}
-
-/* The command may also name the nodes for which this one may vote, and change its mind. */
-static void note_trusted(struct program *p)
-{
-    if (!p->abstains) {
-        return;
-    }
-
-    char path[WHOLE_FILE_PATH_LEN];
-    char *text = NULL;
-    size_t length = 0;
-    snprintf(path, sizeof path, "%s/" WIPED_TRUSTS_FILE, p->state_dir);
-    const bool named = whole_file_read(path, &text, &length) == ERR_OK;
-
-    replica_rejoin_trust(&p->node->member.replica, named ? strtoull(text, NULL, 10) : 0);
-    if (named) {
-        free(text);
     }
 }
 
@@ -227,7 +209,6 @@ static void before_end_of_turn(uv_prepare_t *handle)
         node_poll(p->node, now);
         note_caught_up(p);
         note_released(p);
-        note_trusted(p);
         watch_raft(p, now);
     }
 
@@ -275,10 +256,6 @@ static int prepare_folder(struct program *p, const struct main_options *options,
     }
 
     p->state_dir = options->state_dir;
-    if (state_marker_exists(p->state_dir, WIPED_TRUSTS_FILE)) {
-        state_marker_clear(p->state_dir, WIPED_TRUSTS_FILE);
-    }
-
     TRY(node_state_prepare(options, p->folder, ret_starts, &p->era));
     p->joined = state_marker_exists(options->state_dir, JOINED);
 

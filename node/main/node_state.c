@@ -10,6 +10,7 @@
 #include "node/runtime/raft/raft_era.h"
 #include "node/runtime/raft/raft_install.h"
 #include "node/runtime/raft/raft_read.h"
+#include "node/runtime/raft/raft_start.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -74,7 +75,10 @@ static int adopt(const char *folder, uint64_t roster)
         return report(folder, "cannot be made", ERR_IO);
     }
 
-    const enum err err = raft_stamp_write(folder, (struct raft_stamp){.roster = roster});
+    enum err err = raft_start_inherit(folder);
+    if (err == ERR_OK) {
+        err = raft_stamp_write(folder, (struct raft_stamp){.roster = roster});
+    }
     if (err != ERR_OK) {
         return report(folder, "cannot be stamped", err);
     }
@@ -177,6 +181,22 @@ static int shed_lone_log(const struct main_options *options, const char *folder)
     return adopt(folder, roster_hash(&options->topology));
 }
 
+/* The command sets such a log aside before it starts the node, but systemd does not. */
+static int refuse_copy(const struct main_options *options, const char *folder)
+{
+    if (!raft_disk_has_vote(folder) || !raft_start_differs(folder)) {
+        return EX_OK;
+    }
+
+    log_line(LOG_ERROR,
+             "event=raft_unusable reason=\"%s is not the log that the node last left, and an old "
+             "copy could undo acknowledged entries\"",
+             folder);
+    log_next("put its own log back; or, to get the log from the others: rehome start %s",
+             options->name);
+    return EX_DATAERR;
+}
+
 int node_state_prepare(const struct main_options *options, const char *folder,
                        struct incarnation *ret_starts, struct registry_era *ret_era)
 {
@@ -184,6 +204,8 @@ int node_state_prepare(const struct main_options *options, const char *folder,
     if (err != ERR_OK) {
         return report(folder, "cannot take the carried state", err);
     }
+
+    TRY(refuse_copy(options, folder));
 
     const uint64_t roster = roster_hash(&options->topology);
     struct raft_image carried = {.snapshot = NULL};

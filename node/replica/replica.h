@@ -94,7 +94,6 @@ struct replica_rejoin {
     bool deaf, abstains;
     const char *why;    /* it abstains; borrowed */
     uint64_t committed; /* the entry that a majority has committed without it; 0: none yet */
-    uint64_t trusted;   /* the nodes that it follows and votes for all the same */
 };
 
 /* See replica_patience.h. Times are in ms, by libraft's clock. */

@@ -3,7 +3,6 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/replica/replica_progress.h"
-#include "node/replica/replica_rejoin.h"
 #include "node/replica/replica_seam.h"
 
 static struct raft_server *server_of(const struct replica *r, raft_id id)
@@ -242,20 +241,6 @@ static void receive_request(struct replica *r, struct raft_message *message,
     self->role = role;
 }
 
-/* Let a node that has lost its disk vote for a candidate that it trusts. Its new log has only the
- * first members, which may lack the node itself, so it borrows a row if it has none. */
-static void receive_trusted_request(struct replica *r, struct raft_message *message,
-                                    struct raft_server *self_or_null)
-{
-    struct raft_server *row = self_or_null != NULL ? self_or_null : r->raft.configuration.servers;
-    const struct raft_server before = *row;
-
-    row->id = r->raft.id;
-    row->role = RAFT_VOTER;
-    r->io_recv(r->config.io, message);
-    *row = before;
-}
-
 /* A second membership change proves that the first is committed. A follower that has not applied
  * the first yet forgets it (membershipUncommittedChange), so a rollback or a snapshot would restore
  * an older membership. Record the first change as committed here. */
@@ -291,10 +276,7 @@ void replica_members_receive(struct replica *r, struct raft_message *message)
 {
     const struct raft_append_entries *m = &message->append_entries;
     struct raft_server *self = server_of(r, r->raft.id);
-    if (message->type == RAFT_REQUEST_VOTE && replica_rejoin_trusts(r, message->server_id) &&
-        r->raft.configuration.n > 0) {
-        receive_trusted_request(r, message, self);
-    } else if (message->type == RAFT_REQUEST_VOTE && self != NULL) {
+    if (message->type == RAFT_REQUEST_VOTE && self != NULL) {
         receive_request(r, message, self);
     } else if (message->type == RAFT_APPEND_ENTRIES && m->n_entries > 0 &&
                m->entries[0].type == RAFT_CHANGE) {

@@ -1,6 +1,5 @@
 #include "node/replica/replica_rejoin.h"
 
-#include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/replica/replica_seam.h"
 
@@ -26,16 +25,6 @@ void replica_rejoin_release(struct replica *r, const char *why)
 {
     trace(r, false, why);
     r->rejoin = (struct replica_rejoin){0};
-}
-
-void replica_rejoin_trust(struct replica *r, uint64_t nodes)
-{
-    r->rejoin.trusted = r->rejoin.abstains ? nodes : 0;
-}
-
-bool replica_rejoin_trusts(const struct replica *r, raft_id node)
-{
-    return node <= PROCS_MAX && proc_set_has(r->rejoin.trusted, (struct proc_id){(uint16_t)node});
 }
 
 bool replica_rejoin_needs_commit(const struct replica *r)
@@ -75,7 +64,7 @@ static bool has_log(const struct replica *r, const struct raft_append_entries *m
 bool replica_rejoin_admits(struct replica *r, const struct raft_message *message)
 {
     if (!is_from_current_leader(r, message)) {
-        return !r->rejoin.deaf || replica_rejoin_trusts(r, message->server_id);
+        return !r->rejoin.deaf;
     }
 
     r->rejoin.deaf = false;

@@ -18,10 +18,6 @@ void replica_rejoin_begin(struct replica *r, const char *why);
 void replica_rejoin_start(const struct replica *r);
 /* Let the node take part at once. Writes that only its lost disk had may then be lost. */
 void replica_rejoin_release(struct replica *r, const char *why);
-/* Let the node vote for these `nodes` and follow them, because they are no majority without it. It
- * still ignores all others: it has forgotten the members, and would elect one that was removed. */
-void replica_rejoin_trust(struct replica *r, uint64_t nodes);
-bool replica_rejoin_trusts(const struct replica *r, raft_id node);
 
 /* Whether the node still needs the call of replica_rejoin_committed. */
 bool replica_rejoin_needs_commit(const struct replica *r);

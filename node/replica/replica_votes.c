@@ -1,7 +1,6 @@
 #include "node/replica/replica_votes.h"
 
 #include "node/replica/replica_members.h"
-#include "node/replica/replica_rejoin.h"
 #include "node/replica/replica_timers.h"
 
 #include <stdio.h>
@@ -22,7 +21,7 @@ static enum ballot refusal(const struct replica *r, const struct raft_request_vo
     if (asked->term < replica_term(r)) {
         return BALLOT_LATER_TERM;
     }
-    if (replica_members_stays_out(r) && !replica_rejoin_trusts(r, asked->candidate_id)) {
+    if (replica_members_stays_out(r)) {
         return BALLOT_NOT_VOTING;
     }
     if (!asked->pre_vote && voted != 0 && voted != asked->candidate_id) {

@@ -18,6 +18,7 @@ rehome_library(runtime_raft
         raft/raft_metadata.c
         raft/raft_read.c
         raft/raft_stamp.c
+        raft/raft_start.c
         raft/raft_tcp.c
         raft/raft_watch.c
     USES replica

@@ -99,13 +99,14 @@ segment() {
     refused 65 "$(segment)" "has a gap before it"
 }
 
-@test "up exits 65 if a node that has voted lost its Raft log, but nodes without any state start afresh" {
+@test "up exits 65 if a node that has voted lost its Raft log, until that is put back" {
     rm -r "$cluster/proc/sub1/raft"
     refused 65 proc/sub1/raft "the log is gone"
-    mend
-    rm -r "$cluster"/proc/{pub,sub1,sub2}
-    run "$REHOME" up --topology small --quiet
-    [ "$status" = 0 ]
+
+    # That try has left the mark of the folder as it was, so the log is still its own.
+    cp -a "$BATS_FILE_TMPDIR/whole/proc/sub1/raft" "$cluster/proc/sub1"
+    run -0 "$REHOME" up --topology small
+    [[ "$output" != *lost* ]]
 }
 
 @test "up exits 65 for truncated Raft metadata (term and vote)" {

@@ -279,7 +279,9 @@ killed_at_sync() { timeout 60 strace -o /dev/null -e trace=fsync -e "inject=fsyn
 
     for ((step = 1, finished = 0; !finished; step++)); do
         for name in pub sub1 sub2; do
-            rm -r "$kept/proc/$name/"{raft,joined}
+            # As the command leaves a new node: its Raft folder holds only the mark.
+            find "$kept/proc/$name/raft" -mindepth 1 ! -name start-mark -delete
+            rm "$kept/proc/$name/joined"
             run -137 node "$name" killed_at_sync "$step"
         done
         [ ! -e "$kept/proc/sub2/joined" ] || finished=1

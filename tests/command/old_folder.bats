@@ -44,7 +44,7 @@ write_without_sub2() {
 
 waits_for_pub() {
     run -0 rehome start sub1 sub2 --no-wait
-    [[ "$output" == *"sub1 is an old copy"*"waits for pub"* ]]
+    [[ "$output" == *"of sub1 is an old copy"*"waits for pub"* ]]
     run -75 rehome wait 'nodes[2].raft.state == leader' --timeout "$1"
 
     rehome start pub --quiet
@@ -84,6 +84,32 @@ waits_for_pub() {
     waits_for_pub 2s
 }
 
+@test "so is one from while the node ran, and its log alone" {
+    up --quiet
+    for part in . raft; do
+        rehome forward 1040 off --quiet
+        copy sub1
+        write_without_sub2
+        cp -a "$copies/sub1/$part/." "$procs/sub1/$part"
+        waits_for_pub 1s
+        eventually 30 test ! -e "$procs/sub1/abstains"
+        rm -r "$copies/sub1"
+    done
+}
+
+@test "a node that starts without the command refuses an old log" {
+    up --quiet
+    copy sub1
+    mapfile -d '' words <"/proc/$(cut -d ' ' -f 1 "$procs/sub1/pid")/cmdline"
+    rehome kill sub1 --no-wait --quiet
+    rm -r "$procs/sub1/raft"
+    cp -a "$copies/sub1/raft" "$procs/sub1"
+
+    run -65 timeout 30 "${words[@]}"
+    [[ "$output" == *"is not the log that the node last left"* ]]
+    diff -r "$copies/sub1/raft" "$procs/sub1/raft"
+}
+
 @test "a start that is killed before its first event leaves no old folder" {
     up --quiet
     rehome kill sub1 --no-wait --quiet
@@ -93,7 +119,7 @@ waits_for_pub() {
     [[ "$output" != *"old copy"* && ! -e "$procs/sub1/raft.old-copy" ]]
 }
 
-@test "all folders, or those of all nodes, start together with what they held" {
+@test "all folders start together with what they held, but those of the nodes alone need a recovery" {
     up --quiet
     rehome forward 1040 1041 --quiet
     rehome down --no-report --quiet
@@ -110,8 +136,10 @@ waits_for_pub() {
 
     rehome kill pub sub1 sub2 --no-wait --quiet
     put_back pub sub1 sub2
-    run -0 rehome heal
-    [[ "$output" == *"goes on from the old log of"* && "$output" != *"is gone"* ]]
+    run -69 rehome heal
+    [[ "$output" == *"sub2: its folder is an old copy"* ]]
+    eval "$(sed -n 's/.* lacks: //p' <<<"$output") --yes"
+    rehome heal --quiet
     healthy
     forwards_to 1041
 }
@@ -177,11 +205,13 @@ copy_all_with_a_forward() {
     rehome raft promote sub1 --quiet
     rehome forward 1040 1041 --node pub --quiet
 
-    # With a second loss, the command leaves the old log in place.
-    rehome kill sub1 sub2 --no-wait --quiet
-    rm -r "$procs/sub1"
-    put_back sub2
-    rehome start sub2 sub1 --no-wait --quiet
+    # The command cannot know the age of this copy, so only the user's marker tells of the loss.
+    rehome kill sub2 --no-wait --quiet
+    cp "$procs/sub2/start-mark" "$copies/sub2/raft"
+    rm -r "$procs/sub2/raft"
+    cp -a "$copies/sub2/raft" "$procs/sub2"
+    touch "$procs/sub2/abstains"
+    rehome start sub2 --no-wait --quiet
     grep 'event=raft_old_log' "$procs/sub2/log"
     healthy
     [[ "$(rehome forward 1040 1042 --node sub2 2>&1)" == *"forward 1040 1041"* ]]
@@ -256,7 +286,7 @@ start_old_sub2_alone() {
     start_old_sub2_alone
     rm -r "$procs"/{pub,sub1}
     run -69 rehome start pub sub1 --no-wait
-    [[ "$output" == *"raft.old-copy"*"rehome raft recover sub2" ]]
+    [[ "$output" == *"sub2: it has not got the log back"*"rehome raft recover sub2"* ]]
 
     run -65 rehome raft recover pub --yes
     [[ "$output" == *"sub2 has the log of an old copy"*"rehome raft recover sub2" ]]
@@ -264,7 +294,7 @@ start_old_sub2_alone() {
     forwards_to 1041
 }
 
-@test "a log that was set aside before an edit does not keep empty nodes from the edit's state" {
+@test "a log that was set aside before an edit is not offered for a recovery, and the edit's state is no log either" {
     start_old_sub2_alone
     rehome start pub sub1 --quiet
     healthy
@@ -273,8 +303,8 @@ start_old_sub2_alone() {
     rehome down --no-report --quiet
     rm -r "$procs"/{pub,sub1,sub2}/{raft,joined}
 
-    up --phones 62 --quiet
-    forwards_to 1041
+    run -69 up --phones 62
+    [[ "$output" == *"rehome raft restore FILE"* && "$output" != *"raft recover"* ]]
     [ -d "$procs/sub2/raft.old-copy" ]
 }
 

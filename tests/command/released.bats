@@ -300,6 +300,17 @@ follows_edit() { # RELEASE
 }
 
 # bats test_tags=full
+@test "the marks of this format are read" {
+    mkdir -p "$REHOME_HOME"
+    tar -xJf tests/compat/marks-1.tar.xz -C "$REHOME_HOME"
+
+    run -0 "$REHOME" up --topology small --calls-per-second 0
+    [ "$(grep 'counts as lost' <<<"$output" | cut -d , -f 1)" = "the log of sub1 is an old copy
+the folder of pga is an old copy" ]
+    [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
+}
+
+# bats test_tags=full
 @test "a trimmed run and a trimmed cluster of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/trimmed-1.tar.xz -C "$REHOME_HOME"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# A folder says whose it is. That of another cluster or another process is set aside, and counts as a lost disk (wiped.bats).
+# A folder says whose it is. That of another cluster is set aside, and counts as a lost disk (wiped.bats). So does a copy of another
+# process's folder; folders.bats has the cases in which that is no mere copy.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -123,7 +124,7 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
     ends_well
 }
 
-@test "if a neighbour's log is all that is left, a recovery names it or uses it" {
+@test "if a neighbour's log is all that is left, it must go back to its place, and a recovery then uses it" {
     up --quiet
     rehome forward 1040 1041 --node sub2 --quiet
     rehome kill pub sub1 sub2 --no-wait --quiet
@@ -131,10 +132,36 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
     rm -r "$procs"/{pub,sub2}
 
     run -65 rehome raft recover sub1 --yes
-    [[ "$output" == *"a copy of that of sub2"* ]]
-    run -69 rehome start sub1 --no-wait
-    rehome raft recover sub1 --yes --quiet
-    eventually 30 reads sub1 1041
+    [[ "$output" == *"$procs/sub1 belongs at $procs/sub2"* ]]
+    run -65 rehome start sub1 --no-wait
+    mv "$procs/sub1" "$procs/sub2"
+    rehome raft recover sub2 --yes --quiet
+    eventually 30 reads sub2 1041
+}
+
+@test "a node that starts without the command refuses a neighbour's folder, and moves nothing" {
+    up --quiet
+    rehome kill sub2 --no-wait --quiet
+    restart_by_hand_with "$procs/sub2"
+
+    wait "$by_hand" || code=$?
+    by_hand=
+    [ "$code" = 65 ]
+    grep 'it holds the state of sub2' "$BATS_TEST_TMPDIR/journal"
+    diff -r "$procs/sub2" "$procs/sub1"
+}
+
+@test "a folder without a stamp is a stranger's where there was one" {
+    begin_after_another_cluster
+    rehome kill sub1 --no-wait --quiet
+    rm "$copies"/sub1/{,raft/}{identity,start-mark}
+    replace sub1 "$copies/sub1"
+
+    run -0 rehome start sub1
+    [[ "$output" == *"not from this cluster's history"* ]]
+    healthy
+    all_read 1050
+    ends_well
 }
 
 @test "the folders of an earlier cluster go on if all are put back, and so do those of a cluster that has lost its id" {
@@ -153,18 +180,17 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
     all_read 1041
 }
 
-@test "so do the folders of its nodes alone, and the call records of today stay" {
+@test "the folders of its nodes alone go on only when those of today's sides are out of the way" {
     begin_after_another_cluster
-    rehome down --no-report --quiet
-    rehome up --topology small --quiet
-    rehome wait 'icm[0].tcd_rows >= 3' --timeout 60s --quiet
     rehome down --no-report --quiet
     for name in pub sub1 sub2; do replace "$name" "$copies/$name"; done
 
+    run -69 up
+    [[ "$output" == *"pub: its folder is that of another cluster"* ]]
+    mv "$procs"/{pga,pgb,icma} "$BATS_TEST_TMPDIR"
     run -0 up
-    [[ "$output" == *"those of another cluster"* && "$output" != *"lost"* ]]
+    [[ "$output" == *"those of another cluster"* ]]
     all_read 1041
-    rehome status --json | jq_true '.icm[0].tcd_rows >= 3'
     ends_well
 }
 
@@ -172,7 +198,7 @@ has_own_log_again() { rehome events --kind abstains --node sub1 | grep -q 'it ha
 @test "a cluster without an id takes that of a fleet, if no other folder has one" {
     up --quiet
     rehome down --no-report --quiet
-    rm "$cluster/cluster.id" "$procs"/{pub,sub1,sub2,pga,pgb,icma}/identity "$procs"/*/raft/identity
+    rm "$cluster"/{cluster.id,marks.json} "$procs"/{pub,sub1,sub2,pga,pgb,icma,*/raft}/{identity,start-mark}
 
     run -0 up
     [[ "$output" != *"another cluster"* ]]

@@ -117,13 +117,13 @@ END
     [[ "$(LIBVIRT_DEFAULT_URI=test:///default vagrant show)" == "test:///default "* ]]
 }
 
-# start_on NAME: run machine/start as that machine, with files of the test in the place of the system's.
+# start_on NAME [SCRIPT]: run machine/start as that machine, with files of the test in the place of the system's. SCRIPT plays rehome.
 start_on() {
     echo "$1" >"$here/machine"
     for name in desk machines names; do text "$name" >"$here/$name"; done
     touch "$here/addresses" "$here/hosts"
     program sudo 'exec "$@"'
-    program rehome 'echo "rehome $*"'
+    program rehome "${2:-echo rehome \"\$*\"}"
     sed "s|/srv/rehome|$here|; s|/run/rehome|$here|; s|/etc/|$here/|g" deploy/vagrant/machine/start | HOME=$here sh
 }
 
@@ -138,6 +138,20 @@ start_on() {
     program ssh 'case "$*" in *sub1*) exit 1 ;; esac'
     run -0 start_on pgb
     [[ "$output" == "No process was started, because sub1 is not ready"*"next:  vagrant up" ]]
+}
+
+@test "a start that rehome refuses fails vagrant up, on any machine" {
+    needs ruby
+    program ssh true
+    printf '#!/bin/sh\nfalse\n' >"$here/outdated"
+    mkdir -p "$here/.local/state/rehome/clusters/small"
+    echo '{"up": true}' >"$here/.local/state/rehome/clusters/small/cluster.json"
+    refuses='case $1 in start) echo "no majority" >&2 && exit 69 ;; status) exit 1 ;; esac'
+
+    for name in sub1 pgb; do
+        run -1 start_on $name "$refuses"
+        [[ "$output" == *"no majority" ]]
+    done
 }
 
 @test "the recorder shares the last machine, and the machines keep their numbers" {

@@ -18,6 +18,7 @@ rehome() { "$REHOME" "$@"; }
 healthy() { rehome wait healthy --timeout 60s --quiet; }
 has_the_forward() { [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]; }
 follow_the_advice() { eval "${output##*next:}"; }
+recover_as_advised() { eval "$(sed -n 's/.* lacks: //p' <<<"$output") --yes"; }
 more_records() { rehome wait "icm[0].tcd_rows >= $(rehome status --json | jq ".icm[1].tcd_rows + $1")" --timeout 60s --quiet; }
 
 all_vote() {
@@ -116,7 +117,7 @@ up_with_a_spare() {
     has_the_forward
 }
 
-@test "one of two voters that was a spare at first is wiped, and elects no node that was removed" {
+@test "one of two voters that was a spare at first is wiped, and a recovery from the other loses nothing" {
     up_with_a_spare
     rehome raft add sub2 --quiet
     rehome kill pub --no-wait --quiet
@@ -125,58 +126,50 @@ up_with_a_spare() {
     rehome kill sub1 --no-wait --quiet
     wipe sub2
 
-    rehome start sub2 pub --no-wait --quiet
-    run -0 rehome start sub1
-    [[ "$output" == *"every write had reached sub1"* ]]
+    # pub has not heard of its removal.
+    run -69 rehome start sub2 pub --no-wait
+    [[ "$output" == *"no majority of the voters (sub1,sub2)"*"rehome raft recover sub1"* ]]
+    recover_as_advised
+    rehome heal --quiet
+    rehome raft promote sub2 --quiet
     healthy
     rehome raft --json | jq_true '[.nodes[].member] == ["spare", "voter", "voter"]'
     [[ "$(rehome forward 1040 1042 --node sub2 2>&1)" == *"forward 1040 1041"* ]]
 }
 
-@test "start, heal and up bring a wiped majority back with the survivor's registry" {
+@test "start, heal and up refuse a wiped majority and start nothing, and a recovery keeps the survivor's registry" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
     wipe sub1 sub2
-    run -0 rehome start sub1
-    [[ "$output" == *"sub1,sub2 lost their disks"*"had not reached pub"* ]]
-    rehome start sub2 --quiet
-    all_vote
-
-    wipe pub sub2
-    rehome heal --quiet
-    all_vote
+    for command in "start sub1" heal; do
+        # shellcheck disable=SC2086 # several words
+        run -69 rehome $command
+        [[ "$output" == *"sub1: its folder is empty"*"sub2: its folder is empty"*"rehome raft recover pub"* ]]
+        [[ ! -e "$procs/sub1" && ! -e "$procs/sub2" ]]
+    done
 
     rehome down --no-report --quiet
-    rm -r "$procs"/{pub,sub1}
-    rehome up --topology small --calls-per-second 0 --no-wait --quiet
+    run -69 rehome up --topology small --calls-per-second 0
+    [ -z "$(processes_of "$REHOME_HOME")" ]
+    recover_as_advised
+    rehome up --topology small --calls-per-second 0 --quiet
+    rehome raft promote sub1 --quiet
+    rehome raft promote sub2 --quiet
     all_vote
     has_the_forward
 }
 
-@test "a wiped majority waits for the survivor, and elects no empty log" {
+@test "a wiped node waits for a voter that is down, and the second way out of that wait gives it up" {
     rehome up --topology small --calls-per-second 0 --quiet
-    rehome forward 1040 1041 --node sub2 --quiet
     rehome kill sub2 --no-wait --quiet
-    wipe pub sub1
-    run -0 rehome start pub sub1 --no-wait
-    [[ "$output" == *"waits for sub2"*"rehome start sub2"*"all forwards and settings"*"rehome raft recover pub"* ]]
-    run -65 rehome raft recover pub --yes
-    [[ "$output" == *"sub2 has its log"*"rehome raft recover sub2" ]]
-    run -75 rehome wait 'nodes[0].raft.term > 1' --timeout 2s
+    wipe sub1
+    run -0 rehome start sub1 --no-wait
+    [[ "$output" == *"waits for sub2"*"rehome start sub2"*"rehome raft recover pub"* ]]
+    advice=$(grep -o 'up: .*' <<<"$output" | cut -d ' ' -f 2-)
     run -1 rehome status
     [[ "$output" == *"waits for sub2"* ]]
 
-    rehome start sub2 --quiet
-    healthy
-    has_the_forward
-}
-
-@test "the second way out of that wait gives up the survivor" {
-    rehome up --topology small --calls-per-second 0 --quiet
-    rehome kill sub2 --no-wait --quiet
-    wipe pub sub1
-    run -0 rehome start pub sub1 --no-wait
-    run -0 eval "$(grep -o 'up: .*' <<<"$output" | cut -d ' ' -f 2-) --yes"
+    run -0 eval "$advice --yes"
     eventually 30 rehome forward 1040 1041 --quiet
 }
 
@@ -184,58 +177,63 @@ up_with_a_spare() {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node pub --quiet
     rehome down --no-report --quiet
-    rm "$procs"/../{events.jsonl,calls.log,incarnation}.*
-    rm -r "$procs"/{sub1,sub2}
+    rm "$procs"/../{events.jsonl,calls.log,incarnation}.* "$procs"/../marks.json "$procs"/*/{,raft/}start-mark
+    mv "$procs"/{sub1,sub2} "$BATS_TEST_TMPDIR"
+    run -69 rehome up --topology small --calls-per-second 0
 
+    mv "$BATS_TEST_TMPDIR/sub2" "$procs"
     run -0 rehome up --topology small --calls-per-second 0
-    [[ "$output" == *"sub1 has lost its disk"*"sub2 has lost its disk"* ]]
+    [[ "$output" == *"sub1 has lost its disk"* ]]
     all_vote
     has_the_forward
 }
 
-@test "if only a standby has kept its disk, start, status and up name the way out" {
+@test "if only a standby has kept its disk, start and up name the way out" {
     rehome up --topology small --calls-per-second 0 --quiet
     demote_sub2
     rehome forward 1040 1041 --node sub2 --quiet
     wipe pub sub1
     run -69 rehome start pub sub1
-    [[ "$output" == *"rehome raft recover sub2" ]]
-    [[ "$(rehome status 2>&1)" == *"rehome raft recover sub2"* ]]
+    [[ "$output" == *"rehome raft recover sub2"* ]]
 
     rehome down --no-report --quiet
     run -69 rehome up --topology small --calls-per-second 0
-    run -0 follow_the_advice
+    run -0 recover_as_advised
     follow_the_advice
     has_the_forward
 }
 
-@test "a run that ends while most voters are still without a log blames their disks" {
+@test "voters that return empty from a timed fault elect nobody, status names the ways out, and the verdict blames their disks" {
     rehome up --topology small --calls-per-second 0 --quiet
     demote_sub2
-    wipe pub sub1
-    run -69 rehome start pub sub1
+    env --default-signal=INT "$REHOME" kill pub sub1 --for 1h --no-wait --quiet 3>&- &
+    rehome wait 'nodes[1].state == down' --quiet
+    rm -r "$procs"/{pub,sub1}
+    kill -INT $!
+    wait $! || [ $? = 130 ]
+
     run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
+    [[ "$(rehome status 2>&1)" == *"none can lead"*"rehome raft recover sub2"* ]]
     run -1 rehome down --verdict
     [[ "$output" == *"LIVE-1: "*"Most voters lost their disks"* && "$output" != *"a flaw of your site"* ]]
 }
 
-@test "after all nodes were wiped, heal and up start a new log, and a backup brings the registry back" {
+@test "after all nodes were wiped, no new log begins unasked, and a backup brings the registry back" {
     rehome up --topology small --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet
     rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
     wipe pub sub1 sub2
-    run -0 rehome heal
-    [[ "$output" == *"rehome raft restore FILE"* ]]
-    healthy
+    run -69 rehome heal
+    [[ "$output" == *"rehome raft restore FILE"* && "$output" != *"raft recover"* ]]
     rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
     healthy
     has_the_forward
 
-    run -1 rehome down --verdict
-    [[ "$output" == *"Most voters lost their disks"* ]]
+    rehome down --no-report --quiet
     rm -r "$procs"/{pub,sub1,sub2}
-    run -0 rehome up --topology small --calls-per-second 0
-    [[ "$output" == *"the log is gone"* ]]
+    run -69 rehome up --topology small --calls-per-second 0
+    eval "$(sed -n 's/.*everything: //p' <<<"$output") --no-report"
+    rehome up --topology small --calls-per-second 0 --quiet
 }
 
 @test "a process whose folder is wiped while it runs is still stopped by down" {

@@ -3,19 +3,23 @@
 
 bats_require_minimum_version 1.5.0
 load ../command/helper
+load ../command/folder_cases
 load machines
 
 setup() {
-    machines_setup
+    machines_setup '/name: icma/a\  - {name: icmb, side: B, host: 32}'
     state=$MACHINES/there/var/lib/rehome
+    cluster=$REHOME_HOME/clusters/machines
     machines_up
-    rehome "${up[@]}" --calls-per-second 0 --quiet
 }
 teardown() { machines_teardown; }
 
+up() { rehome "${up[@]}" "$@"; }
+folder_of() { echo "$MACHINES/disk/$1/var/lib/rehome/$1"; }
 forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true ".forwards[\"1040\"] == \"$2\""; }
 
 @test "with two machines off, a recovery uses the log of a folder that was put back" {
+    up --calls-per-second 0 --quiet
     rehome forward 1040 1041 --node sub2 --quiet
     rehome kill sub2 --how stop --no-wait --quiet
     on sub2 "cp -a $state/sub2 $state/../copy"
@@ -30,7 +34,8 @@ forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true 
     eventually 30 forwards_to sub2 1041
 }
 
-@test "a neighbour's folder is set aside, and its events are not fetched" {
+@test "a copy of a neighbour's folder is set aside, and its events are not fetched" {
+    up --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet
     rehome kill sub1 --no-wait --quiet
     rm -r "$MACHINES/disk/sub1/var/lib/rehome/sub1"
@@ -39,7 +44,7 @@ forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true 
 
     run -0 rehome start sub1
     [[ "$output" == *"the folder of sub1 is that of pub"* ]]
-    on sub1 "grep -q ' pub ' $state/sub1/.foreign-pub-*/identity && test -d $state/sub1/raft.old-copy"
+    on sub1 "grep -q ' pub ' $state/sub1/.foreign-pub-*/identity"
     rehome wait healthy --timeout 60s
     forwards_to sub1 1041
     rehome down --json | jq_true '.verdict != "fail"'
@@ -50,22 +55,33 @@ forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true 
     go_back() {
         rehome down --no-report --quiet
         each "rm -r $state/NAME && cp -a $state/../copy $state/NAME"
-        rehome "${up[@]}" --calls-per-second 0 --quiet
+        up --calls-per-second 0 --quiet
         forwards_to sub1 1041
         rehome raft --json | jq_true 'all(.nodes[]; .member == "voter")'
     }
+    up --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet
     rehome down --no-report --quiet
     each "cp -a $state/NAME $state/../copy"
 
-    rehome "${up[@]}" --calls-per-second 0 --quiet
+    up --calls-per-second 0 --quiet
     rehome forward 1040 1042 --node sub2 --quiet
     rehome kill pub sub1 --no-wait --quiet
     rehome raft recover sub2 --yes --quiet
     go_back
 
     rehome down --destroy --no-report --quiet
-    rehome "${up[@]}" --calls-per-second 0 --quiet
+    up --calls-per-second 0 --quiet
     go_back
     rehome down --json | jq_true '.verdict != "fail"'
+}
+
+@test "whatever the folders are, up keeps every write and record, or refuses and changes none" {
+    make_history
+    play 65 "of sub1 is that of sub2: sub1:*/sub1 belongs at sub2:*/sub2" sub1=sub2 sub2=sub1
+    play 65 "of pga is that of pgb" pga=pgb pgb=pga
+    play 65 "folder of icma * abandoned" icma=later
+    play 69 "no majority" sub1=old-log sub2=stranger
+    play 0 "of sub1 is not from this cluster's history" sub1=later icmb=older
+    play 0 "log of sub2 is an old copy" sub2=old-log icmb=empty
 }

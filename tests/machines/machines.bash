@@ -2,7 +2,8 @@
 # own sshd, three interfaces (for ssh, visible, private), and a disk. Like a real disk, it keeps only synced data when the
 # power is cut.
 
-# The setup of a test: machines for a small site, powered off, and the array `up` that starts a cluster on them.
+# The setup of a test: machines for a small site, powered off, and the array `up` that starts a cluster on them. An argument
+# is a script of sed that changes the site.
 machines_setup() {
     rehome_find
     rehome_daemons
@@ -11,7 +12,7 @@ machines_setup() {
     losetup --find >/dev/null 2>&1 || skip "loop devices are for root"
     [ -x /usr/sbin/sshd ] || skip "openssh-server is not installed"
     TOPOLOGY="$BATS_TEST_TMPDIR/machines.yaml"
-    sed -e '/^recorders:/,/^$/d' -e 's/^name: small/name: machines/' deploy/topologies/small.yaml >"$TOPOLOGY"
+    sed -e '/^recorders:/,/^$/d' -e 's/^name: small/name: machines/' -e "${1:-}" deploy/topologies/small.yaml >"$TOPOLOGY"
     printf 'networks: {visible: 192.168.56.0/24, private: 192.168.57.0/24}\n' >>"$TOPOLOGY"
     REHOME_HOME=$(mktemp -d /tmp/rehome-ssh.XXXXXX) # a short path, because it holds Unix sockets
     plugs=0

@@ -567,7 +567,7 @@ try_connect() {
     rehome down --json | jq_true '.verdict != "fail"'
 }
 
-@test "a majority that is made anew, or wiped while it runs, gets the survivor's registry" {
+@test "a majority that is made anew, or wiped while it runs, starts only after a recovery from the survivor" {
     machines_up
     rehome "${up[@]}" --quiet
     rehome forward 1040 1041 --node pub --quiet
@@ -576,8 +576,10 @@ try_connect() {
     rehome kill sub2 --no-wait --quiet
     machine_anew sub1
 
-    run -0 rehome start sub1 sub2
-    [[ "$output" == *"sub1,sub2 lost their disks"* ]]
+    run -69 rehome start sub1 sub2
+    [[ "$output" == *"no majority of the voters"*"rehome raft recover pub"* ]]
+    rehome raft recover pub --yes --quiet
+    rehome start sub1 sub2 --quiet
     rehome wait healthy --timeout 60s
     [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]
     rehome down --json | jq_true '.verdict != "fail"'

@@ -4,12 +4,11 @@
 #include "cluster/lab/breaking/fault_log.h"
 #include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/reconcile.h"
-#include "cluster/lab/host/disk_quorum.h"
+#include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/membership.h"
-#include "cluster/lab/operator/status_poll.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"
@@ -21,7 +20,6 @@
 #include <unistd.h>
 
 #define STOP_MS     5000
-#define SURVEY_MS   1000
 #define POLL_MS     2
 #define ENDING_MS   1000 /* how long a process may outlive the command that signalled it */
 #define CATCH_UP_MS 5000 /* between tries, each of which may print an error */
@@ -589,21 +587,6 @@ static int await_return(struct work *w, struct proc_id target, bool wake)
     return end_rot(w, name);
 }
 
-/* A node without its disk may be needed for a majority, and any node's return can show that. */
-static int regain_quorum(struct work *w)
-{
-    const struct cluster *c = w->cluster;
-    if (disk_loss_nodes(c) == 0) {
-        return OUTCOME_DONE;
-    }
-
-    struct cluster_status *s = memory_new(1, sizeof *s);
-    status_poll_run(w->client, c, SURVEY_MS * slowdown_of(&c->topology), s);
-    const int code = disk_quorum_regain(c, s);
-    free(s);
-    return code;
-}
-
 /* Undo the faults of `target` that are at FAULT_ENDS. With `wake`, also start or continue the
  * process and start its missing `service`. */
 static int restore_process(struct work *w, struct proc_id target, bool wake, enum service service,
@@ -637,8 +620,6 @@ static int restore_process(struct work *w, struct proc_id target, bool wake, enu
     const enum proc_kind kind = topology_proc_of(&w->cluster->topology, target)->kind;
     if (ret->restarted && kind == PROC_FLEET) {
         repeat_entries(w);
-    } else if (kind == PROC_NODE) {
-        TRY(regain_quorum(w));
     }
 
     if (ret->restarted || ret->rejoined) {
@@ -757,4 +738,21 @@ int break_joined(struct operator_client *o, const struct cluster *c, struct proc
     }
     end(&w);
     return code;
+}
+
+void break_note_stops(const struct cluster *c, const struct fault *faults, uint32_t n)
+{
+    uint64_t stopped = 0;
+    for (uint32_t i = 0; i < n; i++) {
+        if (faults[i].kind == FAULT_CRASH || faults[i].kind == FAULT_STOP) {
+            stopped |= faults_affected(&c->topology, &faults[i]);
+        }
+    }
+
+    /* Another command may be starting the process again, which marks its folder too. */
+    int lock = -1;
+    if (stopped != 0 && faults_lock(c, &lock) == OUTCOME_DONE) {
+        disk_loss_note_stops(c, stopped & ~faults_on_disks(c), stopped);
+        close(lock);
+    }
 }

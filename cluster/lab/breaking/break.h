@@ -36,6 +36,8 @@ MUST_CHECK int break_make(struct operator_client *o, const struct cluster *c, st
  * is refused, none is made. After another error, the first `*ret_made` were made. */
 MUST_CHECK int break_make_all(struct operator_client *o, const struct cluster *c,
                               struct fault *faults, uint32_t n, uint32_t *ret_made);
+/* Give the folders of the processes that these faults have ended a new mark (start_mark.h). */
+void break_note_stops(const struct cluster *c, const struct fault *faults, uint32_t n);
 /* Undo the fault with this number, and nothing else; it may be undone already. */
 MUST_CHECK int break_undo(struct operator_client *o, const struct cluster *c, uint32_t id);
 /* Bring back a process, or one of its services: plug it in, continue it, start it, start the

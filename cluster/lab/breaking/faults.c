@@ -436,6 +436,23 @@ void faults_print_lasting(const struct cluster *c)
     faults_free(&all);
 }
 
+uint64_t faults_on_disks(const struct cluster *c)
+{
+    struct faults all;
+    (void)faults_read(c, &all);
+
+    uint64_t procs = 0;
+    for (uint32_t i = 0; i < all.n; i++) {
+        const struct fault *f = &all.at[i];
+        if (f->kind != FAULT_NONE && fault_row(f->kind)->target == FAULT_TARGET_DISK &&
+            f->step != FAULT_ENDS) {
+            procs |= faults_affected(&c->topology, f);
+        }
+    }
+    faults_free(&all);
+    return procs;
+}
+
 int faults_check_readable(const struct cluster *c, uint64_t procs)
 {
     struct faults all;

@@ -76,6 +76,8 @@ void faults_print_lasting(const struct cluster *c);
 /* OUTCOME_TIMEOUT, with a message, if the disk of one of these processes (1 << proc.v) is stalled
  * on purpose, so that a reader of its database would hang. */
 MUST_CHECK int faults_check_readable(const struct cluster *c, uint64_t procs);
+/* The processes whose disks have a fault in place, as a proc_set. */
+uint64_t faults_on_disks(const struct cluster *c);
 
 /* Append a fault; the pointer is valid until the list changes. */
 struct fault *faults_add(struct faults *f, const struct fault *one);

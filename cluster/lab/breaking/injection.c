@@ -14,6 +14,7 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
+#include "node/base/proc_set.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -121,6 +122,11 @@ static enum err ask_status(struct operator_client *o, struct proc_id target, uin
     return err;
 }
 
+static int start(const struct cluster *c, struct proc_id id)
+{
+    return proc_set_has(faults_on_disks(c), id) ? proc_start_unmarked(c, id) : proc_start(c, id);
+}
+
 int injection_wake(const struct cluster *c, struct proc_id target)
 {
     struct proc_pid pid;
@@ -128,7 +134,7 @@ int injection_wake(const struct cluster *c, struct proc_id target)
     enum proc_state state = proc_read(c, name, &pid);
     if (state == PROC_STATE_DEAD) {
         retry_note_remove(c, RETRY_NOTE_DOWN); /* what happens from now on must be judged, too */
-        return proc_start(c, target);
+        return start(c, target);
     }
     if (state == PROC_STATE_STOPPED && !proc_signal(c, name, SIGCONT, NULL)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "%s does not run", name);
@@ -235,7 +241,7 @@ static bool refuses(const struct cluster *c, const struct fault *f, uint32_t wit
     struct proc_pid pid;
     long log_from = 0;
     int ended = OUTCOME_DATA;
-    if (proc_start(c, target_of(c, f)) != OUTCOME_DONE) {
+    if (start(c, target_of(c, f)) != OUTCOME_DONE) {
         return backend_of(c)->away;
     }
 
@@ -326,7 +332,7 @@ static int revive(const struct cluster *c, const struct faults *all, const struc
         stays =
             stays || (other->step == FAULT_ACTIVE && ends && strcmp(other->target, f->target) == 0);
     }
-    return stays ? OUTCOME_DONE : proc_start(c, target_of(c, f));
+    return stays ? OUTCOME_DONE : start(c, target_of(c, f));
 }
 
 /* Fail if the target is down or hung, before half of an undo is done. */

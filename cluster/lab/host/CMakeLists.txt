@@ -15,7 +15,7 @@ rehome_library(host
         disk_case.c
         disk_look.c
         disk_loss.c
-        disk_quorum.c
+        disk_plan.c
         disk_witness.c
         clock_drift.c
         fetch.c
@@ -38,6 +38,7 @@ rehome_library(host
         sip_address.c
         slowdown.c
         ssh_path.c
+        start_mark.c
         state_copy.c
         retry_note.c
         user_output.c
@@ -54,7 +55,6 @@ endif()
 rehome_test(clocks USES host)
 rehome_test(clock_drift USES host good_run TIMEOUT 120)
 rehome_test(disk_case USES host)
-rehome_test(disk_quorum USES host)
 rehome_test(disk_witness USES host)
 rehome_test(proc USES host)
 rehome_test(ssh_path USES host)

@@ -10,16 +10,22 @@
 
 /* All zero: the machine did not answer, so nothing is wrong, as far as is known. */
 struct disk_look {
+    bool answered;
     struct disk_case_facts facts;
     struct identity own;
     struct identity stamp; /* of the folder; that of its log, if only that is foreign */
     bool only_log_foreign;
     bool log_in_place, log_aside;
-    bool aside_superseded; /* it abstains, and the carried state is later than the log aside */
-    bool was_old;          /* it abstains because its folder was an old copy */
+    bool
+        log_gone; /* the node has voted, but has no log: it refuses to start, and tells what to do */
+    bool events_evicted; /* by disk_witness_evict, while the folder lay with another process */
+
+    char mark[START_MARK_LEN];
+    bool marks_differ;      /* its log has another mark than the folder */
+    const char *unreadable; /* the file of a mark that is there, but gives no text; or NULL */
 };
 
-/* The id of the cluster; 0 if no release since 1.5 has brought it up. */
+/* The id of the cluster; 0 if it has none yet. */
 uint64_t disk_look_cluster_id(const struct cluster *c);
 
 /* `ret[v]` is for the process v, as one of the cluster with this id. */
@@ -28,14 +34,7 @@ void disk_look_at(const struct cluster *c, uint64_t cluster_id, uint64_t procs,
 /* The same for one process, whose machine must answer. Prints any error. */
 MUST_CHECK int disk_look_at_one(const struct cluster *c, struct proc_id id, struct disk_look *ret);
 
-/* What all folders of a stopped cluster say together. */
-struct disk_look_whole {
-    uint64_t cluster_id; /* with which it must start; 0: any new one */
-    bool adopts;         /* that id replaces another, because the nodes are all of that cluster */
-    uint64_t restored;   /* the processes whose folders were put back together */
-    struct disk_look at[PROCS_MAX + 1];
-};
-
-void disk_look_at_all(const struct cluster *c, struct disk_look_whole *ret);
+/* Why the process counts as having lost its disk; NULL if it does not. */
+const char *disk_look_loss(const struct disk_look *look);
 
 #endif

@@ -3,18 +3,16 @@
 #include "cluster/judge/recording/runfile.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/deploy.h"
-#include "cluster/lab/host/disk_look.h"
 #include "cluster/lab/host/fetch.h"
 #include "cluster/lab/host/proc_folder.h"
 #include "cluster/lab/host/script.h"
-#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
-#include "node/base/members.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/runtime/os/state.h"
+#include "node/runtime/raft/raft_image.h"
 #include "node/runtime/store/logger.h"
 
 #include <errno.h>
@@ -47,26 +45,16 @@ void disk_loss_forget(const struct cluster *c, const char *name)
 
 /* -- What is lost. -- */
 
-struct disk_loss disk_loss_survey(const struct cluster *c, uint64_t procs)
+uint64_t disk_loss_find(const struct cluster *c, uint64_t procs)
 {
     struct disk_look looks[PROCS_MAX + 1];
     disk_look_at(c, disk_look_cluster_id(c), procs, looks);
 
-    struct disk_loss found = {0};
+    uint64_t lost = 0;
     PROC_SET_EACH (id, procs) {
-        const enum disk_case which = disk_case_of(&looks[id.v].facts);
-        const uint64_t unmended = which == DISK_CASE_ABSTAINS ? proc_set_of(id) : 0;
-        found.lost |= disk_case_effects(which).lost ? proc_set_of(id) : 0;
-        found.old |= which == DISK_CASE_OLD ? proc_set_of(id) : 0;
-        found.old |= looks[id.v].was_old ? unmended : 0;
-        found.aside |= looks[id.v].log_aside && !looks[id.v].aside_superseded ? unmended : 0;
+        lost |= disk_look_loss(&looks[id.v]) != NULL ? proc_set_of(id) : 0;
     }
-    return found;
-}
-
-uint64_t disk_loss_find(const struct cluster *c, uint64_t procs)
-{
-    return disk_loss_survey(c, procs).lost;
+    return lost;
 }
 
 uint64_t disk_loss_nodes(const struct cluster *c)
@@ -87,6 +75,37 @@ void disk_loss_note_starts(const struct cluster *c, uint64_t procs)
     }
 }
 
+/* Whether the folder may get a new mark as it is. If a node's log is gone, the mark stays, so that
+ * the log still fits when the user puts it back. */
+static bool takes_mark(const struct disk_look *look)
+{
+    const enum disk_case which = disk_case_of(&look->facts);
+    const bool own = disk_look_loss(look) == NULL || which == DISK_CASE_ABSTAINS;
+    return look->answered && own && !look->log_gone && look->unreadable == NULL;
+}
+
+static uint64_t taking_marks(const struct cluster *c, const struct disk_look looks[],
+                             uint64_t procs)
+{
+    uint64_t takers = 0;
+    PROC_SET_EACH (id, procs & script_disks(&c->topology)) {
+        takers |= takes_mark(&looks[id.v]) ? proc_set_of(id) : 0;
+    }
+    return takers;
+}
+
+void disk_loss_note_stops(const struct cluster *c, uint64_t procs, uint64_t stopped)
+{
+    struct disk_look looks[PROCS_MAX + 1];
+    disk_look_at(c, disk_look_cluster_id(c), procs & script_disks(&c->topology), looks);
+
+    char unsaid[1];
+    outcome_capture(unsaid, sizeof unsaid);
+    const int code = start_mark_renew(c, taking_marks(c, looks, procs), stopped);
+    outcome_capture(NULL, 0);
+    err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "the folders keep a valid mark");
+}
+
 /* -- Events and records. -- */
 
 /* For a folder on this machine. */
@@ -96,10 +115,14 @@ static void restore_events(const struct cluster *c, const struct disk_look *look
     const char *name = look->own.name;
 
     /* Its events may be all that shows the age of the folder, so leave its count behind instead. */
-    if (which == DISK_CASE_OLD) {
+    if (which == DISK_CASE_OLD && !disk_case_is_copy(look->facts.mark)) {
         disk_witness_note(c, name, look->facts.count + 1);
     }
-    if (which == DISK_CASE_FOREIGN && !look->only_log_foreign) {
+
+    if (!disk_case_effects(which).sets_all_aside && look->events_evicted) {
+        disk_witness_readmit(c, name);
+    }
+    if (disk_case_effects(which).sets_all_aside && !look->only_log_foreign) {
         disk_witness_evict(c, name);
     }
     if (disk_case_effects(which).follows_witness) {
@@ -134,67 +157,70 @@ void disk_loss_mark_old_records(const struct cluster *c)
     PROC_SET_EACH (id, sides) {
         char path[WORKDIR_PATH_MAX];
         const enum disk_case which = disk_case_of(&looks[id.v].facts);
-        if (which == DISK_CASE_OLD || which == DISK_CASE_FOREIGN) {
+        if (which == DISK_CASE_OLD || disk_case_effects(which).sets_all_aside) {
             err_ignore(workdir_write(late_path(c, id, path), "", 0),
                        "the copy then passes for current");
         }
     }
 }
 
-/* -- Voting. -- */
-
-int disk_loss_let_vote(const struct cluster *c, struct proc_id id)
-{
-    struct proc_folder_job job = {0};
-    proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_ABSTAINS_FILE, NULL);
-    return proc_folder_change(c, id, &job, "let the node vote");
-}
-
-int disk_loss_let_trust(const struct cluster *c, struct proc_id id, uint64_t nodes)
-{
-    char text[DIGITS_LEN];
-    snprintf(text, sizeof text, "%" PRIu64, nodes);
-
-    struct proc_folder_job job = {0};
-    proc_folder_add(&job, PROC_FOLDER_WRITE, WIPED_TRUSTS_FILE, text);
-    return proc_folder_change(c, id, &job, "let the node vote");
-}
+/* -- A recovery or a restore. -- */
 
 int disk_loss_release(const struct cluster *c)
 {
-    const uint64_t lost = disk_loss_nodes(c);
-    PROC_SET_EACH (id, lost) {
+    struct disk_look looks[PROCS_MAX + 1];
+    const uint64_t nodes = design_nodes(&c->topology);
+    disk_look_at(c, disk_look_cluster_id(c), nodes, looks);
+
+    PROC_SET_EACH (id, nodes) {
         char path[WORKDIR_PATH_MAX];
         released_path(c, topology_name(&c->topology, id), path);
-        if (workdir_write(path, "", 0) != ERR_OK) {
+        const bool without_log = disk_look_loss(&looks[id.v]) != NULL || looks[id.v].log_gone;
+        if (without_log && workdir_write(path, "", 0) != ERR_OK) {
             return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
         }
     }
     return OUTCOME_DONE;
 }
 
-bool disk_loss_is_released(const struct cluster *c)
+uint64_t disk_loss_released(const struct cluster *c)
 {
+    uint64_t released = 0;
     PROC_SET_EACH (id, design_nodes(&c->topology)) {
-        if (is_released(c, id)) {
-            return true;
-        }
+        released |= is_released(c, id) ? proc_set_of(id) : 0;
     }
-    return false;
+    return released;
 }
 
-/* A survivor enters the new era only with a log (raft_era.h). It has none in place if the command
- * that set the old one aside was killed before the node had started. */
+static bool is_only_voter_of_era(const struct cluster *c, struct proc_id id)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct raft_image carried;
+    workdir_path(c, path, sizeof path, RAFT_IMAGE_CARRIED);
+    if (raft_image_read(path, &carried) != ERR_OK) {
+        return false; /* the node reports that */
+    }
+
+    const bool only = carried.members.voters == proc_set_of(id);
+    raft_image_deinit(&carried);
+    return only;
+}
+
+/* A survivor enters the new era only with a log (raft_era.h), so it gets its old one back. */
 static int end_release(const struct cluster *c, struct proc_id id)
 {
     struct disk_look look;
     TRY(disk_look_at_one(c, id, &look));
 
-    struct proc_folder_job job = {0};
-    if (!look.log_in_place) {
+    if (!look.log_in_place && look.log_aside && is_only_voter_of_era(c, id)) {
+        struct proc_folder_job job = {0};
         proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_OLD_LOG "/" IDENTITY_FILE, NULL);
         proc_folder_add(&job, PROC_FOLDER_MOVE, WIPED_OLD_LOG, DISK_LOOK_LOG);
+        TRY(proc_folder_change(c, id, &job, "put the old log back"));
+        TRY(start_mark_renew(c, proc_set_of(id), proc_set_of(id)));
     }
+
+    struct proc_folder_job job = {0};
     proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_ABSTAINS_FILE, NULL);
     TRY(proc_folder_change(c, id, &job, "let the node vote"));
 
@@ -205,45 +231,48 @@ static int end_release(const struct cluster *c, struct proc_id id)
 
 /* -- Starting. -- */
 
-/* Whether the old log of a node may be the best that is left: another member has lost its disk too,
- * or a recovery may have been made from it. Otherwise the node is safer without it. A spare gets no
- * log, so it abstains for good after a loss, and does not count. */
-static bool may_need_old_log(const struct cluster *c, struct proc_id id)
+static void tell_loss(const struct disk_look *look)
 {
-    const struct members m = members_first(&c->topology);
-    const uint64_t others = (m.voters | m.standbys) & ~proc_set_of(id);
-    return is_released(c, id) || others == 0 || disk_loss_find(c, others) != 0;
-}
+    const enum disk_case which = disk_case_of(&look->facts);
+    const char *part = look->only_log_foreign || which == DISK_CASE_OLD_LOG ? "log" : "folder";
+    const char *name = look->own.name;
 
-static bool sets_log_aside(const struct cluster *c, struct proc_id id, const struct disk_look *look)
-{
-    /* A copy that was taken after an earlier loss has its best log aside already. */
-    if (look->facts.kind != PROC_NODE || (look->facts.abstains && look->log_aside)) {
-        return false;
+    char whose[IDENTITY_TEXT_LEN];
+    if (which == DISK_CASE_EMPTY) {
+        outcome_progress("%s has lost its disk, and starts with an empty one", name);
+    } else if (which == DISK_CASE_OLD || which == DISK_CASE_OLD_LOG) {
+        outcome_progress("the %s of %s is an old copy, so its disk counts as lost", part, name);
+    } else if (which == DISK_CASE_STRAY) {
+        outcome_progress("the folder of %s is not from this cluster's history, so its disk counts "
+                         "as lost",
+                         name);
+    } else if (which == DISK_CASE_FOREIGN) {
+        outcome_progress("the %s of %s is that of %s, so its disk counts as lost", part, name,
+                         identity_describe(&look->stamp, &look->own, whose));
     }
-    return disk_case_effects(disk_case_of(&look->facts)).sets_log_aside && !may_need_old_log(c, id);
 }
 
-static int set_stranger_aside(const struct cluster *c, struct proc_id id,
-                              const struct disk_look *look)
+static int set_aside(const struct cluster *c, struct proc_id id, const struct disk_look *look)
 {
-    char aside[IDENTITY_TEXT_LEN], whose[IDENTITY_TEXT_LEN];
-    char log[IDENTITY_TEXT_LEN + sizeof DISK_LOOK_LOG];
-    identity_aside(&look->stamp, tick_wall_us(), aside);
-    snprintf(log, sizeof log, "%s/" DISK_LOOK_LOG, aside);
-    outcome_progress("the %s of %s is that of %s, so its disk counts as lost; the files move to "
-                     "%s/%s",
-                     look->only_log_foreign ? "log" : "folder", look->own.name,
-                     identity_describe(&look->stamp, &look->own, whose), look->own.name, aside);
-
+    const struct disk_case_effects effects = disk_case_effects(disk_case_of(&look->facts));
+    char aside[IDENTITY_TEXT_LEN];
+    char log[IDENTITY_TEXT_LEN + sizeof DISK_LOOK_LOG] = DISK_LOOK_LOG;
     struct proc_folder_job job = {0};
-    proc_folder_add(&job, PROC_FOLDER_SWEEP, aside, WIPED_ABSTAINS_FILE);
+    if (effects.sets_all_aside) {
+        identity_aside(look->facts.foreign ? &look->stamp : &look->own, tick_wall_us(), aside);
+        snprintf(log, sizeof log, "%s/" DISK_LOOK_LOG, aside);
+        outcome_progress("its files move to %s/%s", look->own.name, aside);
+        proc_folder_add(&job, PROC_FOLDER_SWEEP, aside, WIPED_ABSTAINS_FILE);
+    }
 
-    /* A neighbour's log is an old one of this cluster, which a recovery may need. */
-    const bool neighbour = look->own.cluster == 0 || look->stamp.cluster == look->own.cluster;
-    if (look->facts.kind == PROC_NODE && neighbour && look->log_in_place) {
+    /* A copy that was taken after an earlier loss has its best log aside already. */
+    const bool done = effects.starts_old && look->facts.abstains && look->log_aside;
+    if (effects.sets_log_aside && look->log_in_place && !done) {
         outcome_progress("its log moves to " WIPED_OLD_LOG ", where a recovery still finds it");
+        proc_folder_add(&job, PROC_FOLDER_REMOVE, DISK_LOOK_JOINED, NULL);
         proc_folder_add(&job, PROC_FOLDER_MOVE, log, WIPED_OLD_LOG);
+    } else if (effects.sets_log_aside && look->log_gone) {
+        proc_folder_add(&job, PROC_FOLDER_REMOVE, DISK_LOOK_JOINED, NULL);
     }
     return proc_folder_change(c, id, &job, "set the files aside");
 }
@@ -264,7 +293,8 @@ static int follow_events(const struct cluster *c, struct proc_id id, const struc
     return fetch_rewind(c, id);
 }
 
-/* The count comes last: until then the folder counts as lost, and the next command repeats this. */
+/* Until the count is written and the folder is marked, it counts as lost, and the next command
+ * repeats this. */
 static int follow_witness(const struct cluster *c, struct proc_id id, const struct disk_look *look)
 {
     const struct disk_case_effects effects = disk_case_effects(disk_case_of(&look->facts));
@@ -276,11 +306,6 @@ static int follow_witness(const struct cluster *c, struct proc_id id, const stru
     }
     if (effects.starts_wiped) {
         proc_folder_add(&job, PROC_FOLDER_WRITE, WIPED_FILE, "");
-    }
-    if (sets_log_aside(c, id, look)) {
-        outcome_progress("its log moves to " WIPED_OLD_LOG ", where a recovery still finds it");
-        proc_folder_add(&job, PROC_FOLDER_REMOVE, DISK_LOOK_JOINED, NULL);
-        proc_folder_add(&job, PROC_FOLDER_MOVE, DISK_LOOK_LOG, WIPED_OLD_LOG);
     }
 
     char count[DIGITS_LEN];
@@ -296,7 +321,7 @@ static int follow_witness(const struct cluster *c, struct proc_id id, const stru
 static int carry_out(const struct cluster *c, struct proc_id id, const struct disk_look *look)
 {
     const struct disk_case_effects effects = disk_case_effects(disk_case_of(&look->facts));
-    if (effects.follows_witness && !backend_of(c)->away) {
+    if (!backend_of(c)->away && (effects.follows_witness || look->events_evicted)) {
         TRY(script_disk(c, proc_set_of(id), "unmount"));
         restore_events(c, look);
     }
@@ -306,25 +331,45 @@ static int carry_out(const struct cluster *c, struct proc_id id, const struct di
         proc_folder_add(&job, PROC_FOLDER_WRITE, WIPED_ABSTAINS_FILE, effects.abstains);
         TRY(proc_folder_change(c, id, &job, "mark the loss"));
     }
-    if (effects.sets_all_aside) {
-        TRY(set_stranger_aside(c, id, look));
-    }
+    TRY(set_aside(c, id, look));
     return effects.follows_witness ? follow_witness(c, id, look) : OUTCOME_DONE;
 }
 
-int disk_loss_prepare(const struct cluster *c, struct proc_id id)
+static int check_readable(const struct cluster *c, const struct disk_look *look)
+{
+    if (look->unreadable == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, look->own.name, look->unreadable, path, sizeof path);
+    return outcome_error(OUTCOME_IO,
+                         "make it readable; or remove it, and the folder counts as an old copy",
+                         "%s is empty or cannot be read, so the folder of %s may be an old copy",
+                         backend_of(c)->away ? look->unreadable : path, look->own.name);
+}
+
+int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound)
 {
     struct disk_look look;
     TRY(disk_look_at_one(c, id, &look));
-
-    const enum disk_case which = disk_case_of(&look.facts);
-    if (which == DISK_CASE_EMPTY) {
-        outcome_progress("%s has lost its disk, and starts with an empty one", look.own.name);
-    } else if (which == DISK_CASE_OLD) {
-        outcome_progress("the folder of %s is an old copy, so its disk counts as lost",
-                         look.own.name);
+    if (mark_sound) {
+        TRY(check_readable(c, &look));
     }
+
+    /* The undo of a timed fault comes here without a look at the other folders. */
+    const bool newly_lost =
+        disk_look_loss(&look) != NULL && disk_case_of(&look.facts) != DISK_CASE_ABSTAINS;
+    if (newly_lost) {
+        TRY(disk_plan_check_now(c, proc_set_of(id)));
+    }
+
+    tell_loss(&look);
     TRY(carry_out(c, id, &look));
+    if (newly_lost || (mark_sound && takes_mark(&look))) {
+        const uint64_t marked = proc_set_of(id) & script_disks(&c->topology);
+        TRY(start_mark_renew(c, marked, marked));
+    }
 
     if (is_released(c, id)) {
         TRY(end_release(c, id));
@@ -359,18 +404,19 @@ static int keep_cluster_id(const struct cluster *c, uint64_t id)
     return backend_of(c)->away ? deploy_all(c) : OUTCOME_DONE;
 }
 
-static int accept_all(const struct cluster *c, const struct disk_look_whole *whole)
+/* The marks change last and at once, so an interrupted `up` leaves a copy that is still whole. */
+static int accept_copy(const struct cluster *c, const struct disk_plan *plan)
 {
-    if (whole->adopts) {
+    if (plan->adopts) {
         outcome_progress("the folders are those of another cluster (%016" PRIx64
                          "), so this one goes on from there",
-                         whole->cluster_id);
-    } else if (whole->restored != 0) {
+                         plan->cluster_id);
+    } else {
         outcome_progress("every folder is an old copy, so the cluster goes on from there");
     }
 
-    PROC_SET_EACH (id, whole->restored) {
-        const struct disk_look *look = &whole->at[id.v];
+    PROC_SET_EACH (id, plan->restored) {
+        const struct disk_look *look = &plan->at[id.v];
         TRY(carry_out(c, id, look));
 
         char line[IDENTITY_TEXT_LEN];
@@ -381,15 +427,23 @@ static int accept_all(const struct cluster *c, const struct disk_look_whole *who
         }
         TRY(proc_folder_change(c, id, &job, "stamp the folder"));
     }
-    return keep_cluster_id(c, whole->cluster_id);
+
+    const struct proc_id node = proc_set_first(plan->restored & design_nodes(&c->topology));
+    return start_mark_accept(c, plan->restored & script_disks(&c->topology), plan->at[node.v].mark);
 }
 
-int disk_loss_settle(const struct cluster *c)
+int disk_loss_settle(const struct cluster *c, const struct disk_plan *plan)
 {
-    struct disk_look_whole *whole = memory_new(1, sizeof *whole);
-    disk_look_at_all(c, whole);
+    const uint64_t disks = script_disks(&c->topology);
+    PROC_SET_EACH (id, disks) {
+        TRY(check_readable(c, &plan->at[id.v]));
+    }
 
-    const int code = accept_all(c, whole);
-    free(whole);
-    return code;
+    if (plan->restored != 0) {
+        TRY(accept_copy(c, plan));
+    }
+    TRY(keep_cluster_id(c, plan->cluster_id));
+
+    const uint64_t marked = taking_marks(c, plan->at, disks);
+    return start_mark_renew(c, marked, marked);
 }

@@ -1,5 +1,5 @@
 /* disk_loss: brings back a process whose folder is gone, old or a stranger's, as disk_case.h
- * decides.
+ * decides. It deletes no log and no record, and lets no node vote that has lost its log.
  *
  * The process continues the count of starts of its witness (disk_witness.h), from which the ids of
  * calls and records are made, and gets the markers of node/base/wiped.h. An old folder keeps its
@@ -7,15 +7,20 @@
 #ifndef CLUSTER_LAB_HOST_DISK_LOSS_H
 #define CLUSTER_LAB_HOST_DISK_LOSS_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/disk_plan.h"
 
-/* Call before each start of a process, and before its disk is mounted. */
-MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id);
+/* Call before a stopped cluster starts, when the plan has been admitted. Give the cluster its id,
+ * accept folders that were put back together, and give all sound ones the same new mark. */
+MUST_CHECK int disk_loss_settle(const struct cluster *c, const struct disk_plan *plan);
+/* Call before each start of a process, and before its disk is mounted. A folder that was lost
+ * always gets a new mark (start_mark.h), and a sound one only with `mark_sound`. */
+MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound);
 /* Call when processes have started, so that a folder from before is known to be old. */
 void disk_loss_note_starts(const struct cluster *c, uint64_t procs);
-/* Call before a stopped cluster starts. Give it its id, and accept folders that were put back
- * together. */
-MUST_CHECK int disk_loss_settle(const struct cluster *c);
+/* Call when the processes `stopped` have ended, so that a copy from while they ran is known to be
+ * old. They share their new mark with the other `procs`. A failure only weakens that test. */
+void disk_loss_note_stops(const struct cluster *c, uint64_t procs, uint64_t stopped);
+
 /* Put the events and call logs back into the lost folders of this machine. */
 void disk_loss_restore_events(const struct cluster *c);
 /* Keep the call records in a copied folder out of a verdict, until its controller side starts. */
@@ -23,26 +28,15 @@ void disk_loss_mark_old_records(const struct cluster *c);
 /* Remove what is kept of a process that has left the topology. */
 void disk_loss_forget(const struct cluster *c, const char *name);
 
-struct disk_loss {
-    uint64_t lost;  /* they have lost their disks; a node is back when it has the log again */
-    uint64_t old;   /* those of them that have an old folder */
-    uint64_t aside; /* those of them whose old log was set aside, and may serve a recovery */
-};
-
-/* The losses among `procs`, as far as their machines answer. */
-struct disk_loss disk_loss_survey(const struct cluster *c, uint64_t procs);
-/* Only those that are `lost`. */
+/* Those of `procs` that have lost their disks, as far as their machines answer. A node is back when
+ * it has the log again. */
 uint64_t disk_loss_find(const struct cluster *c, uint64_t procs);
 /* The same for all nodes. */
 uint64_t disk_loss_nodes(const struct cluster *c);
 
 /* The log begins afresh, so no promise binds any more: each node may vote from its next start. */
 MUST_CHECK int disk_loss_release(const struct cluster *c);
-/* Whether some node has not started since that. */
-bool disk_loss_is_released(const struct cluster *c);
-/* Let a node vote at once, for any candidate. */
-MUST_CHECK int disk_loss_let_vote(const struct cluster *c, struct proc_id id);
-/* Let a running node vote for these `nodes` only, until it stops. */
-MUST_CHECK int disk_loss_let_trust(const struct cluster *c, struct proc_id id, uint64_t nodes);
+/* The nodes that had no log of their own then, and have not started since. */
+uint64_t disk_loss_released(const struct cluster *c);
 
 #endif

@@ -16,7 +16,6 @@
 #include <unistd.h>
 
 #define COUNT_LEN 32
-#define EVICTED   ".foreign"
 
 static const char *spare_path(const struct cluster *c, const char *name, const char *file,
                               char ret[WORKDIR_PATH_MAX])
@@ -78,9 +77,9 @@ void disk_witness_restore(const struct cluster *c, const char *name)
 
 static void evict_spare(const struct cluster *c, const char *name, const char *file)
 {
-    char path[WORKDIR_PATH_MAX], spare[WORKDIR_PATH_MAX], aside[WORKDIR_PATH_MAX + sizeof EVICTED];
+    char path[WORKDIR_PATH_MAX], spare[WORKDIR_PATH_MAX], aside[WORKDIR_PATH_MAX];
     workdir_proc_path(c, name, file, path, sizeof path);
-    snprintf(aside, sizeof aside, "%s" EVICTED, path);
+    workdir_path(c, aside, sizeof aside, "proc/%s/%s" DISK_WITNESS_EVICTED, name, file);
 
     struct stat theirs, ours;
     if (access(aside, F_OK) == 0 || stat(path, &theirs) != 0) {
@@ -98,6 +97,20 @@ void disk_witness_evict(const struct cluster *c, const char *name)
 {
     evict_spare(c, name, SPINE_FILE);
     evict_spare(c, name, CALL_LOG_FILE);
+}
+
+static void readmit_spare(const struct cluster *c, const char *name, const char *file)
+{
+    char aside[WORKDIR_PATH_MAX];
+    workdir_path(c, aside, sizeof aside, "proc/%s/%s" DISK_WITNESS_EVICTED, name, file);
+    restore_spare(c, name, file);
+    (void)unlink(aside);
+}
+
+void disk_witness_readmit(const struct cluster *c, const char *name)
+{
+    readmit_spare(c, name, SPINE_FILE);
+    readmit_spare(c, name, CALL_LOG_FILE);
 }
 
 void disk_witness_forget(const struct cluster *c, const char *name)

@@ -14,8 +14,9 @@
 #include "cluster/lab/host/workdir.h"
 #include "node/runtime/spine.h"
 
-#define DISK_WITNESS_TAIL (4 * SPINE_LINE_MAX) /* so many bytes of a file hold its last event */
-#define DISK_WITNESS_LEAP 16 /* a process may have started this often in events that are lost */
+#define DISK_WITNESS_TAIL    (4 * SPINE_LINE_MAX) /* so many bytes of a file hold its last event */
+#define DISK_WITNESS_LEAP    16 /* a process may have started this often in events that are lost */
+#define DISK_WITNESS_EVICTED ".foreign" /* added to the name of a file by disk_witness_evict */
 
 /* A place in the events of a process. All zero: unknown. */
 struct disk_witness_place {
@@ -44,6 +45,8 @@ void disk_witness_link(const struct cluster *c, struct proc_id id);
 void disk_witness_evict(const struct cluster *c, const char *name);
 /* Put the linked files back into its folder, in place of any copies. */
 void disk_witness_restore(const struct cluster *c, const char *name);
+/* Undo an eviction in a folder that has come back to its own process. */
+void disk_witness_readmit(const struct cluster *c, const char *name);
 
 /* Note that a process has joined the topology and has never run. Prints any error. */
 MUST_CHECK int disk_witness_introduce(const struct cluster *c, const char *name);

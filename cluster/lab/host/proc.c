@@ -63,7 +63,7 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret)
     return true;
 }
 
-int proc_start(const struct cluster *c, struct proc_id id)
+static int start(const struct cluster *c, struct proc_id id, bool mark)
 {
     char folder[WORKDIR_PATH_MAX];
     workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
@@ -74,9 +74,19 @@ int proc_start(const struct cluster *c, struct proc_id id)
     if (backend_of(c)->away && c->up) { /* otherwise `up` has just deployed it */
         TRY(deploy_if_missing(c, id));
     }
-    TRY(disk_loss_prepare(c, id));
+    TRY(disk_loss_prepare(c, id, mark));
     TRY(script_disk(c, proc_set_of(id), "mount"));
     return backend_of(c)->procs->start(c, id);
+}
+
+int proc_start(const struct cluster *c, struct proc_id id)
+{
+    return start(c, id, true);
+}
+
+int proc_start_unmarked(const struct cluster *c, struct proc_id id)
+{
+    return start(c, id, false);
 }
 
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret)

@@ -41,6 +41,9 @@ enum proc_state proc_read(const struct cluster *c, const char *name, struct proc
 bool proc_ended(const struct cluster *c, const char *name);
 /* Start the daemon of a process of the topology; its output goes to its log. Prints any error. */
 MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id);
+/* The same, but a sound folder keeps its mark (start_mark.h). That is for `up`, which has just
+ * marked all folders, and for a disk with a fault, where the write could fail or hang. */
+MUST_CHECK int proc_start_unmarked(const struct cluster *c, struct proc_id id);
 /* Send a signal, if the process is still the one that was started. `*ret_at_us`, which may be NULL:
  * when it was sent, by our clock, as far as that machine's clock is known. false: the process is
  * gone. */

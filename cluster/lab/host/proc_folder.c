@@ -14,11 +14,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static bool is_missing(const char *path)
 {
-    return access(path, F_OK) != 0 && errno == ENOENT;
+    return access(path, F_OK) != 0 && (errno == ENOENT || errno == ENOTDIR);
 }
 
 /* A script for the folder of a process on another machine, which it knows as $d. */
@@ -177,6 +178,12 @@ static bool step_here(const char *folder, const struct proc_folder_step *s)
         }
         owner_inherit(path);
         return true;
+    case PROC_FOLDER_MAKE:
+        if (mkdir(path, 0700) != 0) {
+            return errno == EEXIST;
+        }
+        owner_inherit(path);
+        return true;
     case PROC_FOLDER_REMOVE:
         return is_missing(path) || unlink(path) == 0;
     case PROC_FOLDER_MOVE:
@@ -199,7 +206,11 @@ static void step_there(FILE *out, const struct proc_folder_step *s)
     switch (s->verb) {
     case PROC_FOLDER_WRITE:
         fprintf(out, "printf %%s \"$with\" >\"$f.new\"; chmod 644 \"$f.new\"; own \"$f.new\"\n"
-                     "sync \"$f.new\"; mv \"$f.new\" \"$f\"\n");
+                     "sync \"$f.new\"; mv \"$f.new\" \"$f\"\n"
+                     "case $f in */*) sync \"${f%%/*}\" ;; esac\n");
+        return;
+    case PROC_FOLDER_MAKE:
+        fprintf(out, "[ -e \"$f\" ] || { mkdir -m 700 \"$f\"; own \"$f\"; }\n");
         return;
     case PROC_FOLDER_REMOVE:
         fprintf(out, "rm -f \"$f\"\n");

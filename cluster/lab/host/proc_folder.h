@@ -7,7 +7,7 @@
 
 #include "cluster/lab/host/workdir.h"
 
-#define PROC_FOLDER_FILES_MAX 12
+#define PROC_FOLDER_FILES_MAX 16
 #define PROC_FOLDER_STEPS_MAX 12
 
 struct proc_folder_file {
@@ -37,6 +37,7 @@ void proc_folder_view_deinit(struct proc_folder_view *view);
 
 enum proc_folder_verb {
     PROC_FOLDER_WRITE,  /* `file` gets the text `with`, atomically */
+    PROC_FOLDER_MAKE,   /* `file` is made as a folder, unless it exists */
     PROC_FOLDER_REMOVE, /* `file` need not exist */
     PROC_FOLDER_MOVE,   /* `file`, if it exists, takes the place of the file or folder `with` */
     PROC_FOLDER_SWEEP,  /* state_sweep into `file`: all but `with`, and the stamp last */

@@ -201,15 +201,19 @@ bool script_has_disk(const struct topology_proc *p)
     return p->kind == PROC_NODE || p->kind == PROC_PG || p->kind == PROC_ICM;
 }
 
+uint64_t script_disks(const struct topology *t)
+{
+    uint64_t procs = 0;
+    PROC_SET_EACH (id, proc_set_all(t)) {
+        procs |= script_has_disk(topology_proc_of(t, id)) ? proc_set_of(id) : 0;
+    }
+    return procs;
+}
+
 int script_disk(const struct cluster *c, uint64_t at, const char *verb)
 {
-    struct script s = {.name = "disk", .verb = verb};
-    for (uint16_t v = 1; v <= c->topology.procs_n && c->disks; v++) {
-        if (script_has_disk(&c->topology.procs[v - 1])) {
-            s.at |= at & (UINT64_C(1) << v);
-        }
-    }
-
+    struct script s = {
+        .name = "disk", .verb = verb, .at = c->disks ? at & script_disks(&c->topology) : 0};
     if (s.at == 0) {
         return OUTCOME_DONE;
     }

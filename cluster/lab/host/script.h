@@ -31,6 +31,8 @@ MUST_CHECK int script_set(const struct cluster *c, struct script *s, struct back
 
 /* Whether a process stores data, and so gets its own disk in a cluster with disks. */
 bool script_has_disk(const struct topology_proc *p);
+/* The set of all processes that have one. */
+uint64_t script_disks(const struct topology *t);
 /* Run `disk VERB` for those processes in `at` that have their own disk. */
 MUST_CHECK int script_disk(const struct cluster *c, uint64_t at, const char *verb);
 

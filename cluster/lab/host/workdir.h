@@ -3,6 +3,7 @@
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
  *                  topology.yaml      the effective topology
  *                  carried            Raft's state, as the last edit or recovery left it
+ *                  marks.json         which folders its processes last left (start_mark.h)
  *                  before-N.backup    the registry that a restore or an edit replaced at entry N
  *                  before-HASH.yaml   the topology that an edit replaced
  *                  unfinished-KIND    what a command that did not end left for its next try

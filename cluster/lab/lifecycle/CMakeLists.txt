@@ -1,5 +1,6 @@
 rehome_library(lifecycle
     SOURCES
+        admission.c
         cluster_down.c
         cluster_run.c
         evict.c
@@ -7,3 +8,5 @@ rehome_library(lifecycle
         startup.c
         stop_time.c
     USES breaking state)
+
+rehome_test(admission USES lifecycle site TIMEOUT 120)

@@ -109,6 +109,17 @@ static void name_unreached(const struct cluster *c)
     }
 }
 
+static uint64_t running(const struct cluster *c)
+{
+    uint64_t procs = 0;
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
+        struct proc_pid pid;
+        const bool runs = proc_read(c, topology_name(&c->topology, id), &pid) != PROC_STATE_DEAD;
+        procs |= runs ? proc_set_of(id) : 0;
+    }
+    return procs;
+}
+
 static int take_down(const struct cluster *c, bool destroy)
 {
     /* Phones that went on without their servers would record an outage that we have caused. */
@@ -120,6 +131,7 @@ static int take_down(const struct cluster *c, bool destroy)
     /* A disk whose FUSE server has died hides the pid file of its process. */
     (void)cluster_down_disks(c, "off");
     degrade_clear(c);
+    const uint64_t stopped = running(c);
     int code = stop_all(c, &procs);
     free(procs.at);
 
@@ -128,6 +140,9 @@ static int take_down(const struct cluster *c, bool destroy)
     name_unreached(c);
 
     TRY(cluster_down_disks(c, "unmount"));
+    if (c->up && !destroy) {
+        disk_loss_note_stops(c, proc_set_all(&c->topology), stopped);
+    }
     cluster_down_forget_pids(c);
     TRY(cluster_down_hosts(c, destroy));
     faults_forget(c);

@@ -3,14 +3,13 @@
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/breaking/former_members.h"
-#include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
 #include "cluster/lab/host/disk_budget.h"
-#include "cluster/lab/host/disk_quorum.h"
+#include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/firewall.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/page_server.h"
@@ -19,6 +18,7 @@
 #include "cluster/lab/host/rootless.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/lifecycle/cluster_down.h"
 #include "cluster/lab/lifecycle/evict.h"
 #include "cluster/lab/lifecycle/startup.h"
@@ -203,7 +203,7 @@ static int start_kind(const struct cluster *c, enum proc_kind kind, enum side si
         if (kind == PROC_RECORDER && !backend_of(c)->away && !proc_exists(kind)) {
             continue; /* the cluster works without a recorder */
         }
-        TRY(proc_start(c, (struct proc_id){(uint16_t)(i + 1)}));
+        TRY(proc_start_unmarked(c, (struct proc_id){(uint16_t)(i + 1)}));
     }
     return OUTCOME_DONE;
 }
@@ -251,28 +251,15 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
     return code;
 }
 
-static int start_nodes(struct operator_client *o, const struct cluster *c)
+/* Only now are all machines known to answer, and an edit may have changed the processes. */
+static int settle_folders(const struct cluster *c)
 {
-    TRY(disk_loss_settle(c));
-    const uint64_t lost = disk_loss_nodes(c);
-    TRY(start_kind(c, PROC_NODE, SIDE_NONE));
-    if (lost == 0) {
-        return OUTCOME_DONE;
-    }
-
-    /* Only the nodes that have kept their logs know the members. */
-    PROC_SET_EACH (id, design_nodes(&c->topology)) {
-        TRY(injection_wait_answer(o, c, id, true));
-    }
-    TRY(check_none_exited(c));
-
-    struct cluster_status *s = memory_new(1, sizeof *s);
-    status_poll_run(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
-    int code = disk_quorum_check(c, s);
+    struct disk_plan *plan = disk_plan_new(c, true);
+    int code = admission_of_all(c, plan);
     if (code == OUTCOME_DONE) {
-        code = disk_quorum_regain(c, s);
+        code = disk_loss_settle(c, plan);
     }
-    free(s);
+    free(plan);
     return code;
 }
 
@@ -285,7 +272,8 @@ static int start_all(struct operator_client *o, const struct cluster *c, bool wa
                  {PROC_ADMIN, SIDE_NONE},   {PROC_DESKTOP, SIDE_NONE}, {PROC_FLEET, SIDE_NONE},
                  {PROC_RECORDER, SIDE_NONE}};
 
-    TRY(start_nodes(o, c));
+    TRY(settle_folders(c));
+    TRY(start_kind(c, PROC_NODE, SIDE_NONE));
     for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
         if (order[i].kind == PROC_PG && order[i].side == SIDE_B && wait) {
             TRY(wait_active(o, c));
@@ -450,11 +438,22 @@ static int clear_last_life(const struct cluster *last)
     return cluster_down_hosts(last, false);
 }
 
+static int admit_kept(const struct cluster *last)
+{
+    struct disk_plan *plan = disk_plan_new(last, true);
+    int code = admission_of_all(last, plan);
+    if (code == OUTCOME_DONE && plan->restored != 0) {
+        code = stored_copy_go_back(last);
+    }
+    free(plan);
+    return code;
+}
+
 static int follow_kept(const struct cluster_run_options *options, const struct cluster *last,
                        struct cluster *c, struct source *source)
 {
     TRY(clear_last_life(last));
-    TRY(stored_copy_go_back(last));
+    TRY(admit_kept(last));
 
     /* Only the first reading told which cluster the file means. Now its phones keep their names. */
     TRY(read_topology(options, &last->topology, c, source));

@@ -157,7 +157,7 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
     }
 
     const int code = script_run(c, &empty);
-    const int started = proc_start(c, node);
+    const int started = proc_start_unmarked(c, node);
     return code == OUTCOME_DONE ? started : code;
 }
 

@@ -72,6 +72,7 @@ static int begin_afresh(const struct cluster *c, const char *name)
         return failed("move", left);
     }
     TRY(disk_witness_introduce(c, name));
+    TRY(start_mark_forget(c, name));
 
     if (!machines_known(c)) {
         return OUTCOME_DONE;

@@ -1,9 +1,7 @@
 #include "cluster/lab/state/stored_copy.h"
 
-#include "cluster/lab/host/disk_look.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/state/stored_logs.h"
-#include "cluster/terminal/memory_text.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
 #include "node/runtime/os/whole_file.h"
@@ -12,16 +10,6 @@
 #include <unistd.h>
 
 #define ABANDONED RAFT_IMAGE_CARRIED ".abandoned"
-
-static bool is_restored(const struct cluster *c)
-{
-    struct disk_look_whole *whole = memory_new(1, sizeof *whole);
-    disk_look_at_all(c, whole);
-
-    const bool restored = whole->restored != 0;
-    free(whole);
-    return restored;
-}
 
 /* Whether the logs that the carried state would replace can do without any. Those of different
  * generations cannot: a node that had missed a recovery would take part with its old members. */
@@ -70,7 +58,7 @@ int stored_copy_go_back(const struct cluster *last)
     /* A recovery or a restore that has released the nodes was made after they were put back. */
     char carried[WORKDIR_PATH_MAX];
     workdir_path(last, carried, sizeof carried, RAFT_IMAGE_CARRIED);
-    if (access(carried, F_OK) != 0 || disk_loss_is_released(last) || !is_restored(last)) {
+    if (access(carried, F_OK) != 0 || disk_loss_released(last) != 0) {
         return OUTCOME_DONE;
     }
 

@@ -7,9 +7,9 @@
 
 #include "cluster/lab/host/workdir.h"
 
-/* Call for the kept cluster before anything in it changes. If its folders were put back together,
- * and the carried state is later, set that aside. Refuse, and change nothing, if the copy's logs
- * need another topology or an earlier carried state. Prints any error. */
+/* Call for a kept cluster whose folders were put back together, before anything in it changes. If
+ * the carried state is later, set that aside. Refuse, and change nothing, if the copy's logs need
+ * another topology or an earlier carried state. Prints any error. */
 MUST_CHECK int stored_copy_go_back(const struct cluster *last);
 
 #endif

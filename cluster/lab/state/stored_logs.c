@@ -1,6 +1,6 @@
 #include "cluster/lab/state/stored_logs.h"
 
-#include "cluster/lab/host/disk_look.h"
+#include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -24,6 +24,7 @@
 struct reading {
     const struct cluster *cluster;
     uint64_t roster, cluster_id;
+    uint64_t lost;             /* they abstain from their next start on, if not already */
     uint64_t accepted;         /* their logs count although they abstain, and hold nothing */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
@@ -191,7 +192,9 @@ static int read_node(struct reading *r, struct proc_id id)
     }
 
     /* The log of a node that abstains may lack entries that it has acknowledged. */
-    r->logs->abstaining |= state_marker_exists(copy, WIPED_ABSTAINS_FILE) ? proc_set_of(id) : 0;
+    if (state_marker_exists(copy, WIPED_ABSTAINS_FILE) || proc_set_has(r->lost, id)) {
+        r->logs->abstaining |= proc_set_of(id);
+    }
     const bool abstains = proc_set_has(r->logs->abstaining & ~r->accepted, id);
     const bool has_vote = raft_disk_has_vote(folder) && !abstains;
     const struct raft_era_node node = {.topology = &r->cluster->topology,
@@ -307,20 +310,6 @@ static int read_nodes(struct reading *r, uint64_t nodes)
     return read_each(r, r->logs->abstaining, read_old);
 }
 
-/* A stopped cluster may be about to take the id of its folders. */
-static uint64_t cluster_id_of(const struct cluster *c)
-{
-    if (workdir_running(&c->workdir, c->name)) {
-        return disk_look_cluster_id(c);
-    }
-
-    struct disk_look_whole *whole = memory_new(1, sizeof *whole);
-    disk_look_at_all(c, whole);
-    const uint64_t id = whole->cluster_id;
-    free(whole);
-    return id;
-}
-
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 {
     return stored_logs_read_some(c, design_nodes(&c->topology), 0, ret);
@@ -329,11 +318,16 @@ int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
 int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
                           struct stored_logs **ret)
 {
+    /* A stopped cluster may be about to take the id of its folders. */
+    struct disk_plan *plan = disk_plan_new(c, !workdir_running(&c->workdir, c->name));
     struct reading r = {.cluster = c,
                         .roster = roster_hash(&c->topology),
-                        .cluster_id = cluster_id_of(c),
+                        .cluster_id = plan->cluster_id,
+                        .lost = plan->lost & ~disk_loss_released(c),
                         .accepted = accepted,
                         .logs = memory_new(1, sizeof *r.logs)};
+    free(plan);
+
     const int code = read_nodes(&r, nodes);
     state_copy_remove(c);
     if (code != OUTCOME_DONE) {
@@ -365,6 +359,18 @@ bool stored_logs_complete(const struct stored_logs *logs, const struct topology 
 {
     return members_majority(logs->newest.members, logs->read) ||
            (logs->read | logs->empty) == design_nodes(t);
+}
+
+struct proc_id stored_logs_best(const struct stored_logs *logs)
+{
+    struct proc_id best = {0};
+    PROC_SET_EACH (id, (logs->read & ~logs->abstaining) | logs->old) {
+        const bool member = members_of(logs->newest.members, id) != MEMBERSHIP_SPARE;
+        if (member && (!proc_id_some(best) || logs->ends[id.v] > logs->ends[best.v])) {
+            best = id;
+        }
+    }
+    return best;
 }
 
 const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,

@@ -45,6 +45,8 @@ void stored_logs_free(struct stored_logs **logs);
 /* Whether `newest` holds every committed entry: a majority of its voters were read, or no node has
  * a log that was not. */
 bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t);
+/* The member with the longest of the logs that were read, old or not; none if all are blank. */
+struct proc_id stored_logs_best(const struct stored_logs *logs);
 /* Why the logs of these nodes were not read: "sub1: its log is gone; sub2: …". */
 const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,
                                 uint64_t nodes, char ret[STORED_LOGS_REASONS_LEN]);

@@ -4,6 +4,7 @@
 #include "node/base/proc_set.h"
 #include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_check.h"
+#include "node/runtime/raft/raft_start.h"
 
 #include <dirent.h>
 #include <endian.h>
@@ -96,6 +97,7 @@ static enum err build(const char *folder, const struct raft_image *image, const 
     snprintf(name + strlen(name), sizeof name - strlen(name), ".meta");
     TRY(write_members(folder, name, image, t));
     TRY(write_term(folder, image->term));
+    TRY(raft_start_inherit(folder));
     return raft_stamp_write(folder, image->stamp);
 }
 

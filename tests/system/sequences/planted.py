@@ -62,6 +62,7 @@ PLANTS = [
     Plant("refused write", "forward", 'rehome "$@"; exit 69', [WRITE, MEND]),
     Plant("unsaid change", "kill", 'rehome "$@" --quiet; echo "it did not work" >&2; exit 74', [OUTAGE]),
     Plant("silent failure", "heal", "exit 69"),
+    Plant("needless refusal", "heal", 'echo "No folder was changed: rehome raft recover pub" >&2; exit 69'),
     Plant("crash", "heal", "exit 70"),
     Plant("hang", "heal", "sleep 1000"),
     Plant("bad step", "heal", "rehome heal --unknown"),

@@ -133,6 +133,9 @@ class Properties:
         """The survivor's log may lack any write, and any change of members."""
         for key in self.values:
             self.values[key] |= self.ever_held[key]
+        self.note_lone_voter()
+
+    def note_lone_voter(self) -> None:
         self.members = {node: set(MEMBERSHIPS) for node in self.members}
 
     def note_removal(self, number: str) -> None:
@@ -203,6 +206,11 @@ class Properties:
             unsaid = sorted(name for name in self.changes_since(before) if name not in told)
             need(not unsaid, "unsaid change",
                  f"`{typed}` exits with {result.code}, and does not say that it changed {', '.join(unsaid)}: {result.err}")
+
+    def check_refusal(self, result: Result) -> None:
+        """A sequence loses one disk, which leaves a majority unless there are only two voters."""
+        sure_voters = sum(possible == {"voter"} for possible in self.members.values())
+        need(sure_voters <= 2, "needless refusal", f"`{' '.join(result.words)}`: {result.err}")
 
     # -- A mended cluster. --
 

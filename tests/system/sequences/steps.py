@@ -1,4 +1,5 @@
 """The steps of a sequence. Each does its work in the cluster, and tells the properties what became of it."""
+import re
 import time
 from abc import ABC, abstractmethod
 from dataclasses import dataclass
@@ -33,6 +34,24 @@ def type_checked(cluster: Cluster, properties: Properties, words: list[str], int
     result = cluster.type(words, interruption)
     properties.check_command(result)
     return result
+
+
+def type_or_recover(cluster: Cluster, properties: Properties, words: list[str], interruption: Interruption | None = None) -> Result:
+    """If one of two voters has lost its disk, a start is refused. The advised recovery from the other must then lose no write."""
+    result = type_checked(cluster, properties, words, interruption)
+    advice = re.search(r"raft recover (\S+)", result.err)
+    if "No folder was changed" not in result.err or not advice:
+        return result
+    properties.check_refusal(result)
+
+    # `heal` as a whole is refused, but the survivor may need its disk or its network back.
+    for fault in properties.status.get("faults", []):
+        type_checked(cluster, properties, ["heal", str(fault["id"])])
+
+    recovered = type_checked(cluster, properties, ["raft", "recover", advice[1], "--yes"])
+    need(recovered.code == 0, "not healthy", f"the advised recovery exits with {recovered.code}: {recovered.err}")
+    properties.note_lone_voter()
+    return type_checked(cluster, properties, words)
 
 
 # -- Commands. --
@@ -112,13 +131,13 @@ class Up(Step):
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
         words = ["up", "--topology", "./site.yaml", *cluster.backend.options()]
-        result = type_checked(cluster, properties, words, self.interruption)
+        result = type_or_recover(cluster, properties, words, self.interruption)
         if result.code == NEEDS_PRIVILEGES:
             raise Unplayable(result.err)
 
         if result.signalled_s is not None and result.code != 0:
             Down(judged=False).play(cluster, properties)
-            result = type_checked(cluster, properties, words)
+            result = type_or_recover(cluster, properties, words)
         need(result.code == 0, "not healthy", f"`up` exits with {result.code}: {result.err}")
 
 
@@ -277,9 +296,9 @@ class Mend(Step):
     order: list[list[str]]
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
-        healed = type_checked(cluster, properties, ["heal"])
+        healed = type_or_recover(cluster, properties, ["heal"])
         for names in self.order:
-            type_checked(cluster, properties, ["start", *names])
+            type_or_recover(cluster, properties, ["start", *names])
         if healed.code != 0:
             type_checked(cluster, properties, ["heal"])  # a part of its work may have needed those processes
 

@@ -130,31 +130,3 @@ TEST(test_replica_rejoin__it_votes_again_under_steady_writes_with_a_slow_disk)
     assert_true(replica_stored(wiped) >= barrier);
     sim_cluster_free(c);
 }
-
-TEST(test_replica_rejoin__it_elects_the_node_that_it_trusts_and_no_removed_one)
-{
-    struct sim_cluster *c = cluster();
-    sim_cluster_kill(c, OTHER, false, true);
-    const char *why = NULL;
-    while (replica_members_step(c->nodes[FIRST].replica, c->nodes[OTHER].id, MEMBERSHIP_SPARE,
-                                &why) == REASON_BUSY) {
-        sim_cluster_run(c, 100);
-    }
-    sim_cluster_write(c, 5);
-
-    /* OTHER has not heard of its removal, and would lead with one more vote. */
-    sim_cluster_kill(c, FIRST, false, true);
-    struct replica *wiped = wipe(c);
-    replica_rejoin_trust(wiped, proc_set_of(c->nodes[FIRST].id));
-    assert_int_equal(sim_cluster_start(c, OTHER), ERR_OK);
-    assert_false(sim_cluster_until(c, sim_cluster_has_leader, 5000));
-
-    assert_int_equal(sim_cluster_start(c, FIRST), ERR_OK);
-    assert_true(sim_cluster_until(c, sim_cluster_has_leader, 5000));
-    assert_int_equal(sim_cluster_leader(c), FIRST);
-
-    commit_without_it(c);
-    sim_cluster_run(c, 200);
-    assert_false(replica_rejoin_abstains(wiped));
-    sim_cluster_free(c);
-}

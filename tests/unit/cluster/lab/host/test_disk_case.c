@@ -41,7 +41,7 @@ TEST(test_disk_case__a_stranger_is_lost_however_often_it_has_started)
         f.has_run = count > 1;
 
         const struct disk_case_effects effects = disk_case_effects(disk_case_of(&f));
-        assert_true(effects.lost && effects.sets_all_aside && effects.abstains != NULL);
+        assert_true(effects.lost != NULL && effects.sets_all_aside && effects.abstains != NULL);
     }
 }
 
@@ -53,7 +53,7 @@ TEST(test_disk_case__folders_that_were_put_back_together_lose_nothing)
     f.restored_with_all = true;
 
     const struct disk_case_effects effects = disk_case_effects(disk_case_of(&f));
-    assert_false(effects.lost || effects.sets_all_aside || effects.sets_log_aside);
+    assert_false(effects.lost != NULL || effects.sets_all_aside || effects.sets_log_aside);
     assert_null(effects.abstains);
     assert_true(effects.follows_witness);
 }
