@@ -84,7 +84,7 @@ static void check_options(const struct options *o)
         .clients = number("--clients", clients, 1000, clients_max),
         .local = read_kind != NULL &&
                  options_choice("kind of read", read_kind, "local|linearizable") == 0,
-        .by_index = read_way != NULL && options_choice("way", read_way, "entry|index") == 1,
+        .by_entry = read_way != NULL && options_choice("way", read_way, "entry|index") == 0,
         .per_s = number("--rate", rate, 0, BENCH_LOAD_MAX),
         .duration_ms = duration != NULL ? options_duration_ms("--duration", duration) : 2000,
         .count = number("--count", count, chosen->count, BENCH_LOAD_MAX),
@@ -122,7 +122,7 @@ const struct options_spec command_bench_spec = {
              {"node", 0, "leader|follower", "where they go (default: leader)", NULL, &node},
              {"nodes", 0, "N", "up to 7, which all vote (default: 3)", NULL, &nodes},
              {"read", 0, "local|linearizable", "default: linearizable", NULL, &read_kind},
-             {"reads", 0, "entry|index", "how the leader confirms a read (default: entry)", NULL,
+             {"reads", 0, "entry|index", "how the leader confirms a read (default: index)", NULL,
               &read_way},
              {"rounds", 0, "N", "failures of the leader (default: 20)", NULL, &rounds},
              {"how", 0, "crash|hang", "how it fails (default: crash)", NULL, &how},

@@ -502,7 +502,7 @@ static void read_setting(const struct options *o)
 
 const struct options_spec command_config_spec = {
     .examples = "rehome config set recovery.80001=1005\nrehome config set fallback=graceful\n"
-                "rehome config get\nrehome config get fallback --node sub2 --read linearizable",
+                "rehome config get\nrehome config get fallback --node sub2 --read local",
     .args_doc = "set NAME=VALUE | get [NAME]",
     .doc =
         "Writes configuration on the publisher: fallback (how devices go home), recovery.NUMBER "
@@ -512,8 +512,8 @@ const struct options_spec command_config_spec = {
         "node.",
     .rows = {{"node", 0, "N", "with `get`: as this node answers (default: the leader)", NULL,
               &reading.node},
-             {"read", 0, REGISTRY_READ_KINDS, "with `get`: what kind of read", NULL,
-              &reading.kind}},
+             {"read", 0, REGISTRY_READ_KINDS,
+              "with `get`: the kind of read (default: linearizable)", NULL, &reading.kind}},
     .args_min = 1,
     .args_max = 3,
     .check = read_setting};
@@ -572,16 +572,16 @@ static void check_forward(const struct options *o)
 
 const struct options_spec command_forward_spec = {
     .examples = "rehome forward 1005 1006\nrehome forward 1005 off\nrehome forward\n"
-                "rehome forward 1005 --node sub2 --read linearizable",
+                "rehome forward 1005 --node sub2 --read local",
     .args_doc = "[NUMBER [TO|off]]",
-    .doc =
-        "Sends the calls of a number to another, except those that the contact centre routes to "
-        "the agent at that number. Any node accepts this write, because it is "
-        "user data. Without TO, it reads the forward of that number, or all. A local read may be "
-        "out of date; a linearizable one is not, but needs a quorum.",
+    .doc = "Sends the calls of a number to another, except those that the contact centre routes to "
+           "the agent at that number. Any node accepts this write, because it is "
+           "user data. Without TO, it reads the forward of that number, or all. That read is never "
+           "out of date, but needs a quorum. A local read needs none, and may be out of date.",
     .rows = {{"node", 0, "N", "write or read at this node (default: the leader)", NULL,
               &reading.node},
-             {"read", 0, REGISTRY_READ_KINDS, "what kind of read", NULL, &reading.kind}},
+             {"read", 0, REGISTRY_READ_KINDS, "the kind of read (default: linearizable)", NULL,
+              &reading.kind}},
     .args_max = 2,
     .check = check_forward};
 

@@ -210,7 +210,8 @@ const struct options_spec command_registrations_spec = {
     .doc = "Lists the node that serves each device, or shows one device's history.",
     .rows = {OPTIONS_RUN,
              {"node", 0, "N", "as this node answers (default: the leader)", NULL, &node_word},
-             {"read", 0, REGISTRY_READ_KINDS, "what kind of read", NULL, &read_kind}},
+             {"read", 0, REGISTRY_READ_KINDS, "the kind of read (default: local)", NULL,
+              &read_kind}},
     .args_max = 1,
     .check = check_read};
 
@@ -227,6 +228,9 @@ int command_registrations(const struct options *o, struct view *s)
     outcome_need(cluster_view_node(s, node_word, &node));
     if (o->args_n > 0) {
         device = cluster_view_find_device(&s->cluster.topology, o->args[0]);
+    }
+    if (!linear) {
+        TRY(registry_read_check_local(s, node));
     }
 
     enum err err = cluster_view_devices(s, node, linear, &rows, &n, &index, &reason);

@@ -26,6 +26,29 @@ int registry_read_error(const struct view *s, struct proc_id node, enum err err,
                          "rehome status", "%s does not answer: %s", name, err_text(err));
 }
 
+/* A node starts from its snapshot, or from the first entry, which only lists the members. It applies
+ * the rest of its log when a leader says that it is committed. */
+static bool has_applied_nothing(const struct msg_op_node_status *n)
+{
+    const bool waits_for_leader = n->last > n->applied && !proc_id_some(n->leader);
+    return n->applied <= 1 || (n->applied == n->snapshot && waits_for_leader);
+}
+
+int registry_read_check_local(const struct view *s, struct proc_id node)
+{
+    const struct cluster_status_proc *p = &s->cluster_status.procs[node.v - 1];
+    const bool is_member = members_of(s->cluster_status.members, node) != MEMBERSHIP_SPARE;
+    if (s->past != NULL || p->state != CLUSTER_STATUS_UP || !is_member ||
+        !has_applied_nothing(&p->node)) {
+        return OUTCOME_DONE;
+    }
+
+    return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                         "%s cannot answer that now: it has not applied its log yet, and needs a "
+                         "leader with a majority to learn what is committed",
+                         topology_name(&s->cluster.topology, node));
+}
+
 static int refuse(const struct view *s, const struct status_poll_read *read, enum err err)
 {
     const char *name = topology_name(&s->cluster.topology, read->node);
@@ -103,10 +126,13 @@ static void print_table(const struct status_poll_read *read, const char *node, c
 int registry_read_texts(const struct view *s, struct registry_read_options options,
                         enum op_list table, const char *key_or_null, bool json)
 {
-    const char *kind = options.kind != NULL ? options.kind : "local";
+    const char *kind = options.kind != NULL ? options.kind : "linearizable";
     struct status_poll_read read = {
         .table = table, .key = key_or_null, .linearizable = strcmp(kind, "local") != 0};
     TRY(cluster_view_node(s, options.node, &read.node));
+    if (!read.linearizable) {
+        TRY(registry_read_check_local(s, read.node));
+    }
 
     const enum err err = status_poll_texts(s->client, &read);
     if (err != ERR_OK) {

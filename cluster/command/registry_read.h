@@ -16,6 +16,9 @@ struct registry_read_options {
  * command with a local read. */
 int registry_read_error(const struct view *s, struct proc_id node, enum err err, enum reason reason,
                         const char *local);
+/* Refuse a local read at a node that has applied nothing since its start. Its answer would lack
+ * what it has on its disk, and look like a loss. */
+MUST_CHECK int registry_read_check_local(const struct view *s, struct proc_id node);
 /* Read and print the forwards or settings, or the one with that key. */
 MUST_CHECK int registry_read_texts(const struct view *s, struct registry_read_options options,
                                    enum op_list table, const char *key_or_null, bool json);

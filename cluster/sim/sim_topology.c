@@ -173,6 +173,7 @@ enum err sim_topology_make(const struct sim_topology_size *s, struct topology *t
         add_cti_server(t, s);
     }
     topology_fit_bounds(t);
+    t->raft.reads = TOPOLOGY_READS_INDEX;
 
     t->traffic = (struct topology_traffic){.seed = s->traffic_seed,
                                            .agent_calls_mps = s->agent_calls_mps,

@@ -353,8 +353,8 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
                        own->raft_spread.us != usual->raft_spread.us ||
                        own->raft_heartbeat.us != usual->raft_heartbeat.us;
     const bool compacts = r->snapshot_every != 0 || r->snapshot_keeps != 0;
-    const bool by_index = r->reads == TOPOLOGY_READS_INDEX;
-    if (!timed && !compacts && !by_index && !r->no_pre_vote && !r->no_fast_failover &&
+    const bool by_entry = r->reads == TOPOLOGY_READS_ENTRY;
+    if (!timed && !compacts && !by_entry && !r->no_pre_vote && !r->no_fast_failover &&
         r->voters == 0) {
         return;
     }
@@ -371,8 +371,8 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
     if (r->no_fast_failover) {
         fputs("  fast_failover: false\n", f);
     }
-    if (by_index) {
-        fputs("  reads: index\n", f);
+    if (by_entry) {
+        fputs("  reads: entry\n", f);
     }
     if (r->voters != 0) {
         fprintf(f, "  voters: %u\n", r->voters);

@@ -4,7 +4,7 @@ title: What do distance and more voters cost a commit?
 topology: seven
 link_latency: 10ms
 exact: true
-lookups: 5 # a linearizable read is an entry too
+lookups: 5 # with raft.reads=entry, each is an entry too
 
 given:
   - {step: healthy, within: 30s, text: the cluster is healthy}
@@ -22,7 +22,7 @@ sweep:
   figures: [commit_p50_ms]
   formula: round_trip
   trials: 30
-  set: [raft.election_timeout=500ms] # well above the longest round trip
+  set: [raft.election_timeout=500ms, raft.reads=entry] # the timeout is well above the longest round trip
   parts:
     - vary: ["link_latency=1ms,10ms,20ms,40ms,80ms", "raft.voters=3,5,7"]
       text: >-

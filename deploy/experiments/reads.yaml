@@ -6,7 +6,7 @@ exact: true
 writes: 13 # out of step with the reads
 reads: 50
 client_timeout: 2s
-lookups: 1 # a lookup is an entry, which would tell the followers of a commit sooner
+lookups: 1 # a lookup would tell the followers of a commit sooner
 faults:
   - {at: 0s, for: 10s, fault: slow, target: "all:nodes", latency: 10ms}
 
@@ -32,17 +32,17 @@ sweep:
         it hears that the write is committed, and unless it waits for that entry, only the next entry or heartbeat tells
         it. The leader has just sent the entry, so the next heartbeat is 30 to 60 ms away. A longer round trip uses up
         more of that time before the write is acknowledged, so stale reads at first become fewer. Then the delay of the
-        news itself takes over. Try --vary raft.heartbeat=5ms. A linearizable read is never stale. Here it uses the
-        default way, entry: the leader commits an empty entry, one at a time, so at 50 reads a second most also wait for
-        the one before.
+        news itself takes over. Try --vary raft.heartbeat=5ms. A linearizable read is never stale. It takes one round
+        trip at the leader, and two at a follower.
     - title: The three ways, at the leader and at a follower
       vary: ["read=local,linearizable,linearizable", "read_at=leader,follower"]
       along: ["raft.reads=entry,entry,index"]
       labels: [local, entry, index]
       text: >-
-        The links take 10 ms. With index, the ReadIndex of the Raft paper, the leader confirms by a round of messages
-        that it still leads, and writes nothing. Rounds may overlap, so no read waits for another. A local read at the
-        leader is fresh here only because no leader is replaced; lesson 13 shows a stale one.
+        The links take 10 ms. With index, the default and the ReadIndex of the Raft paper, the leader confirms by a round
+        of messages that it still leads, and writes nothing. Rounds may overlap, so no read waits for another. With
+        entry, the leader commits an empty entry, one at a time, so at 50 reads a second most reads also wait for the one
+        before. A local read at the leader is fresh here only because no leader is replaced; lesson 13 shows a stale one.
     - title: Slow links, at the leader
       vary: ["slow.latency=1ms,20ms,40ms,80ms", "raft.reads=entry,index"]
       set: [read_at=leader, reads=2, writes=0]

@@ -20,7 +20,7 @@ when:
     show: servers
     text: >-
       So far each linearizable read added an entry, which every server wrote to its disk. Now the servers read as the
-      Raft paper and etcd do. That way is called *ReadIndex*.
+      Raft paper and etcd do, and rehome by default. That way is called *ReadIndex*.
   - {step: write, target: S1, number: 1001, value: 21}
   - {step: until, within: 1s, text: "S1 answers a write"}
   - {step: read, target: S2, read: linearizable}

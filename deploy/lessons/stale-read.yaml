@@ -2,7 +2,7 @@
 name: stale-read
 lesson: 13
 title: Can a read be out of date?
-topology: lesson-three
+topology: lesson-entry
 start_together: true
 # The question of a follower must take as long as the messages of libraft.
 link_latency: 10ms
@@ -44,7 +44,7 @@ when:
   - step: say
     text: >-
       A *linearizable read* is never stale. S2 asks the leader how far it has committed. S1 must first prove that it
-      still leads. One way, rehome's default, is to commit an empty entry.
+      still leads. One way, which these servers use, is to commit an empty entry.
   - {step: until, within: 1s, text: "S2 answers a linearizable read"}
 
   - step: say

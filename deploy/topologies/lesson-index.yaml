@@ -1,4 +1,4 @@
-# For the lesson on ReadIndex: lesson-three, with reads that add no entry to the log.
+# For the lesson on ReadIndex: lesson-three, which names its way of reading.
 name: lesson-index
 profile: lab
 

@@ -223,6 +223,7 @@ static void build_timers(const struct raw_topology *raw, struct topology *t)
     if (raw->profile == RAW_LAB) {
         timers->phone_monitors_per_s = max(timers->phone_monitors_per_s, 2 * t->agents_n);
     }
+    t->raft.reads = TOPOLOGY_READS_INDEX;
     if (raw->raft != NULL) {
         topology_raft_apply(raw->raft, t);
     }

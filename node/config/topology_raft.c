@@ -30,7 +30,7 @@ void topology_raft_apply(const struct raw_raft *raw, struct topology *t)
         .voters = raw->voters != NULL ? *raw->voters : 0,
         .no_pre_vote = raw->pre_vote != NULL && !*raw->pre_vote,
         .no_fast_failover = raw->fast_failover != NULL && !*raw->fast_failover,
-        .reads = raw->reads != NULL ? *raw->reads : TOPOLOGY_READS_ENTRY,
+        .reads = raw->reads != NULL ? *raw->reads : TOPOLOGY_READS_INDEX,
         .snapshot_every = raw->snapshot_every,
         .snapshot_keeps = raw->snapshot_keeps,
     };

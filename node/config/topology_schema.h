@@ -198,7 +198,7 @@
     X("raft", "fast_failover",                                                                    \
       "with `false` followers wait for their timeout even if the leader's connection closes")     \
     X("raft", "reads",                                                                            \
-      "the leader confirms a linearizable read by a new `entry` (default), or by ReadIndex")      \
+      "the leader confirms a linearizable read by ReadIndex (default), or by a new `entry`")      \
     X("raft", "voters", "how many nodes may vote, up to 7 (default: 5)")                          \
     X("raft", "snapshot_every",                                                                   \
       "entries between two snapshots, unless they fill 2 MiB first (default: 1024)")              \

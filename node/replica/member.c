@@ -104,7 +104,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};
-    m->renew_seq = m->lease_term = m->led_term = m->dropped = 0;
+    m->renew_seq = m->lease_term = m->led_term = m->read_term = m->dropped = 0;
     /* The leader may still answer a read of this node's previous life. */
     m->read_seq = (uint64_t)config->incarnation.v << 32;
     m->reads_first = m->reads_n = 0;
@@ -117,7 +117,7 @@ enum err member_init(struct member *m, const struct member_config *config)
         struct member_peer *p = &m->peers[valid_index(i, PROCS_MAX)];
         p->up = p->down_proposed = false;
         p->waits.commands_n = 0;
-        p->queued_seq = p->read_seq = p->read_covered = p->round = 0;
+        p->queued_seq = p->read_seq = p->read_covered = p->round = p->held.seq = 0;
         p->proven = p->counted = (struct instant){0};
     }
 

@@ -74,6 +74,8 @@ struct member_peer {
     uint64_t read_seq;     /* its read that waits to be confirmed; 0: none */
     uint64_t read_covered; /* the read covered by the running confirmation; 0: none */
     uint64_t round;        /* the last of our rounds that it has answered */
+    /* Its last request for a read index, until this new leader serves; seq 0: none. */
+    struct msg_read_index held;
 };
 
 struct member_service_state {
@@ -155,7 +157,8 @@ struct member {
     uint32_t reads_first, reads_n;
     struct member_read_item reads[MEMBER_READS_MAX];
     uint64_t read_seq;
-    bool read_asked; /* a READ_INDEX request is in flight */
+    uint64_t read_term; /* in which the last request was sent */
+    bool read_asked;    /* a READ_INDEX request is in flight */
     struct instant read_retry_at;
 
     uint64_t dropped; /* count of invalid or unexpected messages */

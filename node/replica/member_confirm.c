@@ -177,7 +177,7 @@ static void answer_oldest(struct member *m, enum reason reason)
     }
 }
 
-void member_confirm_poll(struct member *m)
+static void poll_rounds(struct member *m)
 {
     struct member_rounds *r = &m->rounds;
     if (r->n == 0 || replica_state(&m->replica) != RAFT_STATE_LEADER) {
@@ -215,8 +215,15 @@ void member_confirm_request(struct member *m, struct proc_id from,
     }
 
     /* Until an entry of its own term is committed, a new leader's commit index may be below that of
-     * its predecessor. */
+     * its predecessor. The request waits for that commit. Only the last one of a node is held,
+     * because its answer holds for the earlier ones too. */
     const bool too_early = PLANTED(INDEX_EARLY) && is_new_leader(m) && request->by_round;
+    if (is_new_leader(m) && !too_early) {
+        peer_at(m, from)->held = *request;
+        return;
+    }
+
+    peer_at(m, from)->held.seq = 0;
     if (!m->serving && !too_early) {
         answer(m, from, request->seq, REASON_NO_QUORUM, 0);
         return;
@@ -231,6 +238,26 @@ void member_confirm_request(struct member *m, struct proc_id from,
     }
 }
 
+/* The new leader serves now, or has lost its term: it confirms or refuses what it has held. */
+static void release_held(struct member *m)
+{
+    for (uint32_t i = 0; i < m->config.peers_n; i++) {
+        const struct proc_id id = m->config.peers[i].id;
+        if (peer_at(m, id)->held.seq != 0) {
+            const struct msg_read_index request = peer_at(m, id)->held;
+            member_confirm_request(m, id, &request);
+        }
+    }
+}
+
+void member_confirm_poll(struct member *m)
+{
+    if (!is_new_leader(m)) {
+        release_held(m);
+    }
+    poll_rounds(m);
+}
+
 /* The peer may have missed the last round. */
 void member_confirm_link_up(struct member *m)
 {
@@ -240,6 +267,7 @@ void member_confirm_link_up(struct member *m)
 void member_confirm_link_down(struct member *m, struct proc_id peer)
 {
     peer_at(m, peer)->read_seq = 0;
+    peer_at(m, peer)->held.seq = 0;
     for (uint32_t i = 0; i < m->rounds.n; i++) {
         struct member_request *request = request_at(&m->rounds, i);
         if (proc_id_eq(request->node, peer)) {

@@ -7,6 +7,8 @@
  * the voters whether they still follow it. It writes nothing. A round serves all requests that came
  * before it began, and rounds may overlap, so a request never waits for an earlier one.
  *
+ * In both ways, a new leader holds a request until it has committed an entry of its own term.
+ *
  * For the member only. */
 #ifndef NODE_REPLICA_MEMBER_CONFIRM_H
 #define NODE_REPLICA_MEMBER_CONFIRM_H
@@ -24,7 +26,8 @@ void member_confirm_round(struct member *m, struct proc_id from,
                           const struct msg_read_round *round);
 void member_confirm_round_answer(struct member *m, struct proc_id from,
                                  const struct msg_read_round_answer *answer);
-/* Begin a round if one is due, and answer the requests that a majority has confirmed. */
+/* Take up the requests that a new leader has held, begin a round if one is due, and answer the
+ * requests that a majority has confirmed. */
 void member_confirm_poll(struct member *m);
 
 void member_confirm_link_up(struct member *m);

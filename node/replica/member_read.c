@@ -41,7 +41,10 @@ static bool is_due(const struct member *m, struct instant now)
     if (newest->index != 0) {
         return false;
     }
-    if (!m->read_asked || instant_reached(now, m->read_retry_at)) {
+
+    /* A request of an earlier term went to a leader that can no longer confirm it. */
+    if (!m->read_asked || m->read_term != replica_term(&m->replica) ||
+        instant_reached(now, m->read_retry_at)) {
         return true;
     }
     return newest->seq == 0 && asks_for_round(m);
@@ -56,6 +59,7 @@ void member_read_send(struct member *m, struct instant now)
 
     m->read_seq++;
     m->read_asked = true;
+    m->read_term = replica_term(&m->replica);
     m->read_retry_at = instant_add(now, m->config.topology->timers.raft_election);
     for (uint32_t n = m->reads_n; n > 0 && member_read_at(m, n - 1)->seq == 0; n--) {
         m->reads[slot_of(m, n - 1)].seq = m->read_seq;
@@ -101,7 +105,7 @@ void member_read_answer(struct member *m, const struct msg_read_index_answer *an
         return;
     }
     if (answer->reason != REASON_NONE || answer->index == 0) {
-        return; /* retried at read_retry_at */
+        return; /* retried in the next term, or at read_retry_at */
     }
 
     if (answer->seq == m->read_seq) {

@@ -21,14 +21,15 @@ answers() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
     "$REHOME" forward 1001 1002 --quiet
     "$REHOME" config set 'note.a=say "hi"' --quiet
 
-    for kind in local linearizable; do
+    for kind in linearizable local; do
         answers ".read == \"$kind\" and .node == \"sub2\" and .index > 0 and .forwards == {\"1001\": \"1002\"}" \
             forward 1001 --node sub2 --read "$kind"
         answers '.forwards == {"1001": "1002"}' forward --node pub --read "$kind"
         answers '.settings == {"note.a": "say \"hi\""}' config get --node sub1 --read "$kind"
         answers '.settings == {}' config get fallback --read "$kind"
     done
-    answers '.read == "local" and .forwards == {}' forward 1002
+    answers '.read == "linearizable" and .forwards == {}' forward 1002
+    answers '.read == "linearizable"' config get
 
     run -0 --separate-stderr "$REHOME" forward 1001
     [ "${lines[1]}" = "1001   1002" ]
@@ -50,14 +51,75 @@ answers() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
 @test "a node without a quorum gives its old value to a local read, and refuses a linearizable one" {
     "$REHOME" up --topology classroom --quiet
     "$REHOME" forward 1001 1002 --quiet
+    answers '.forwards == {"1001": "1002"}' forward 1001 --node sub2
     "$REHOME" kill pub --quiet
     "$REHOME" kill sub1 --quiet
 
-    answers '.forwards == {"1001": "1002"}' forward 1001 --node sub2
-    run -69 "$REHOME" forward 1001 --node sub2 --read linearizable
+    answers '.forwards == {"1001": "1002"}' forward 1001 --node sub2 --read local
+    run -69 "$REHOME" forward 1001 --node sub2
     [[ "$output" == *"no leader with a majority"*"next: "*"forward 1001 --node sub2 --read local" ]]
-    run -69 "$REHOME" config get --node sub2 --read linearizable
+    run -69 "$REHOME" config get
+    [[ "$output" == *"next: "*"config get --node sub2 --read local" ]]
     run -69 "$REHOME" forward 1001 --node pub
+}
+
+# refuses_after_a_restart: all nodes crash, and pub starts alone. It has the forward of 1001 in its log.
+refuses_after_a_restart() {
+    answers '.forwards["1001"] != null' forward 1001 --node pub
+    "$REHOME" kill pub sub1 sub2 --no-wait --quiet
+    "$REHOME" start pub --no-wait --quiet
+    eventually 20 answers '.nodes[0].state == "up"' status
+
+    run -69 "$REHOME" forward
+    for read in forward 'config get' registrations; do
+        # shellcheck disable=SC2086 # words
+        run -69 "$REHOME" $read --read local
+        [[ "$output" == *"pub cannot answer that now: it has not applied its log yet"* ]]
+    done
+
+    "$REHOME" start sub1 sub2 --quiet
+    "$REHOME" wait healthy --quiet
+}
+
+@test "a node that restarts without a quorum refuses every read, with or without a snapshot" {
+    "$REHOME" up --topology classroom --quiet
+    "$REHOME" forward 1001 1002 --quiet
+    refuses_after_a_restart
+
+    "$REHOME" raft snapshot pub --quiet
+    "$REHOME" forward 1001 1003 --quiet
+    refuses_after_a_restart
+    answers '.forwards == {"1001": "1003"}' forward --node pub
+    answers '.forwards == {"1001": "1003"}' forward --node pub --read local
+}
+
+@test "a read at a new leader is answered one round trip after its first commit, in both ways" {
+    for topology in lesson-index lesson-entry; do
+        cat >read.yaml <<END
+topology: $topology
+lookups: 0
+raft_trace: true
+start_together: true
+link_latency: 10ms
+raft_latency: 0ms
+given:
+  - {step: look_on, within: 50ms, text: time passes}
+  - {step: time_out, target: S1}
+  - {step: healthy, within: 30s, text: healthy}
+  - {step: write, target: S1, number: 1001, value: 21}
+  - {step: look_on, within: 200ms, text: time passes}
+when:
+  - {step: break, target: S1, how: crash}
+  - {step: until, within: 3s, text: "has a majority, and leads term 3"}
+  - {step: read, target: leader}
+  - {step: look_on, within: 600ms, text: time passes}
+END
+        "$REHOME" sim --scenario ./read.yaml --seeds 1 --report "$topology" --quiet
+        # shellcheck disable=SC2016 # variables of jq
+        answers 'def last_us($kind): [.events[] | select(.kind == $kind).at_us] | last;
+            last_us("forward_read_asked") < last_us("raft_serving") and
+            (last_us("forward_read_answered") - last_us("raft_serving") | . >= 20000 and . < 30000)' events --run "./$topology"
+    done
 }
 
 @test "a read by hand at a node that is cut off is stale, which the report shows and no check minds" {
@@ -69,8 +131,8 @@ answers() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
     eventually 20 answers '.forwards["1001"] != "1002"' forward 1001 --node sub1 --read linearizable
     "$REHOME" forward 1001 1003 --node sub1 --quiet
 
-    answers '.forwards == {"1001": "1002"}' forward 1001 --node pub
-    run -69 "$REHOME" forward 1001 --node pub --read linearizable
+    answers '.forwards == {"1001": "1002"}' forward 1001 --node pub --read local
+    run -69 "$REHOME" forward 1001 --node pub
     "$REHOME" heal --quiet
     "$REHOME" wait healthy --quiet
     "$REHOME" down --verdict --quiet
@@ -81,9 +143,8 @@ answers() { "$REHOME" "${@:2}" --json | jq_true "$1"; }
     [[ "$stderr" == *"1 of the "*" operations are local reads"* ]]
 }
 
-@test "reads by index add nothing to the log, and a node that the others do not answer refuses them" {
-    { cat "$BATS_TEST_DIRNAME/../../deploy/topologies/lesson-three.yaml" && echo 'raft: {reads: index}'; } >index.yaml
-    "$REHOME" up --topology index.yaml --quiet
+@test "by default reads add nothing to the log, and a node that the others do not answer refuses them" {
+    "$REHOME" up --topology lesson-three --quiet
     "$REHOME" forward 1001 77 --quiet
 
     local node

@@ -205,6 +205,15 @@ keeps_verdict() { # RELEASE
     keeps_verdict "$LAST"
 }
 
+@test "a run of 1.5.0 keeps the way of reading that it had" {
+    unpack 6578357d
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" scenario run 1 --backend sim --topology small --report new --quiet
+
+    "$REHOME" report "$(readlink -f "$REHOME_HOME"/runs/2* | head -1)" --against new -o both.html
+    [[ "$(grep -o 'raft.reads.*' both.html | sed 's/<[^>]*>/ /g')" =~ ^raft.reads\ +entry\ +index ]]
+}
+
 # bats test_tags=full
 @test "a recorded run of each earlier release keeps its verdict, and can be inspected and reported" {
     for release in $EARLIER; do keeps_verdict "$release"; done

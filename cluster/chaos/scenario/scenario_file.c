@@ -546,6 +546,9 @@ static void note_given(struct yaml_file *f, struct scenario *s)
     s->fickle_given = has_key(f, "fickle_percent");
     s->is_experiment = has_key(f, "sweep");
     s->site.traffic_seed_given = yaml_file_at(f, "site.traffic_seed") != yaml_file_at(f, "site");
+    if (has_key(f, "site") && yaml_file_at(f, "site.reads") == yaml_file_at(f, "site")) {
+        s->site.reads = TOPOLOGY_READS_INDEX;
+    }
 }
 
 static bool may_omit_frame(struct yaml_file *f)

@@ -99,8 +99,8 @@ void scenario_site_print(FILE *out, const struct scenario_site *site)
     if (site->snapshot_every != 0) {
         fprintf(out, ", snapshot_every: %u", site->snapshot_every);
     }
-    if (site->reads == TOPOLOGY_READS_INDEX) {
-        fputs(", reads: index", out);
+    if (site->reads == TOPOLOGY_READS_ENTRY) {
+        fputs(", reads: entry", out);
     }
     fputs("}\n", out);
 }

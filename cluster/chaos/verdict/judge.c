@@ -302,6 +302,7 @@ static int load_kept_topology(const char *path, struct topology *ret)
 
     char *text = runfile_topology(file);
     err = text != NULL ? topology_file_parse(path, text, NULL, ret) : ERR_CORRUPT;
+    ret->raft.reads = runfile_reads(file);
     free(text);
     runfile_free(&file);
     if (err != ERR_OK) {
@@ -328,6 +329,13 @@ static int load_topology(const char *run_folder, struct topology *ret)
     }
     if (access(run, R_OK) != 0) {
         return outcome_error(OUTCOME_DATA, NULL, "%s: %s", run, strerror(errno));
+    }
+
+    /* The callers open the run file next, and say what is wrong with it. */
+    struct runfile *file = NULL;
+    if (runfile_open_read_only(run, &file) == ERR_OK) {
+        ret->raft.reads = runfile_reads(file);
+        runfile_free(&file);
     }
     return OUTCOME_DONE;
 }

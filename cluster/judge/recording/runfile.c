@@ -20,6 +20,7 @@
 #define PATH_LEN    4096
 #define CHUNK_BYTES (1u << 20)
 #define TOPOLOGY    "topology"
+#define READS       "reads"
 #define TEXT_MAX    (1u << 20) /* of a topology file */
 #define PROMISES    "promises"
 #define STEPS       "steps"
@@ -728,6 +729,9 @@ enum err runfile_topology_keep(struct runfile *r, const char *path)
         return ERR_OK;
     }
 
+    const bool by_index = r->topology->raft.reads == TOPOLOGY_READS_INDEX;
+    TRY(runfile_meta_set(r, READS, by_index ? "index" : "entry"));
+
     FILE *f = fopen(path, "re");
     if (f == NULL) {
         return ERR_IO;
@@ -747,6 +751,20 @@ enum err runfile_topology_keep(struct runfile *r, const char *path)
 char *runfile_topology(struct runfile *r)
 {
     return runfile_meta_copy(r, TOPOLOGY);
+}
+
+enum topology_reads runfile_reads(struct runfile *r)
+{
+    char way[RUNFILE_META_LEN];
+    if (runfile_meta(r, READS, way)[0] != '\0') {
+        return strcmp(way, "index") == 0 ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
+    }
+
+    /* A stored topology has one layout, whatever that of the user's file was. */
+    char *text = runfile_topology(r);
+    const bool by_index = text != NULL && strstr(text, "\n  reads: index\n") != NULL;
+    free(text);
+    return by_index ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
 }
 
 bool runfile_promises(struct runfile *r, struct promise ret_promises[PROMISES_MAX], size_t *ret_n)

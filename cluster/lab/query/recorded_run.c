@@ -124,6 +124,8 @@ static int read_topology(struct recorded_run *p)
         }
         err = topology_file_load(path, stderr, &p->topology);
     }
+
+    p->topology.raft.reads = runfile_reads(p->file);
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 

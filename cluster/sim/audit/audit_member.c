@@ -25,6 +25,23 @@ static bool is_ignored(const struct member *m, struct proc_id peer)
     return m->serving && members_of(replica_members(&m->replica), peer) == MEMBERSHIP_SPARE;
 }
 
+static bool is_new_leader(const struct member *m)
+{
+    return !m->serving && replica_state(&m->replica) == RAFT_STATE_LEADER;
+}
+
+/* A request that has waited for the leader's first commit counts from that commit. */
+static void note_serving(struct audit_node *n)
+{
+    for (uint32_t v = 1; v <= n->audit->topology->procs_n; v++) {
+        struct audit_peer *p = &n->peers[v];
+        if (!p->read_in_own_term) {
+            p->read_in_own_term = true;
+            p->read_commit = replica_committed(&n->node->member.replica);
+        }
+    }
+}
+
 void audit_member_traced(struct audit_node *n, const struct event *e)
 {
     struct audit_member *s = &n->member;
@@ -34,6 +51,8 @@ void audit_member_traced(struct audit_node *n, const struct event *e)
         n->peers[e->peer.v].up = e->kind == EVENT_LINK_UP;
         n->peers[e->peer.v].read_seq = 0;
         s->batch = 0;
+    } else if (e->kind == EVENT_RAFT_SERVING) {
+        note_serving(n);
     } else if (e->kind == EVENT_CONFIG_WRITTEN) {
         s->writes++;
     } else if (e->kind == EVENT_LOOP_LATE) {
@@ -143,11 +162,12 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
                               m->replica.rejoin.deaf,
                           "an index is asked for, and no read needs it");
         audit_rule_when(n->c, AUDIT_UNHURT,
-                        !s->reading ||
+                        !s->reading || s->read_term != replica_term(&m->replica) ||
                             (msg->read_index.by_round &&
                              member_read_at(m, m->reads_n - 1)->seq == msg->read_index.seq),
                         "an index is asked for twice");
         s->reading = true;
+        s->read_term = replica_term(&m->replica);
         break;
     case MSG_READ_ROUND:
         s->round = msg->read_round.round;
@@ -180,7 +200,7 @@ static enum msg_kind answer_to(const struct member *m, const struct msg *msg)
     if (msg->kind == MSG_LEASE_RENEW && m->serving) {
         return MSG_LEASE_GRANTED;
     }
-    if (msg->kind == MSG_READ_INDEX && !m->serving) {
+    if (msg->kind == MSG_READ_INDEX && !m->serving && !is_new_leader(m)) {
         return MSG_READ_INDEX_ANSWER;
     }
     if (msg->kind != MSG_PROPOSE) {
@@ -379,7 +399,9 @@ static void judge_reads(struct audit_node *n, struct instant now)
                           (oldest->index == 0 || oldest->index > replica_applied(&m->replica)),
                       "the result of a read is held back");
     if (member_read_at(m, m->reads_n - 1)->index == 0 && reaches(n, replica_leader(&m->replica))) {
-        audit_rule_always(n->c, m->read_asked && member_deadline(m).us <= m->read_retry_at.us,
+        audit_rule_always(n->c,
+                          m->read_asked && m->read_term == replica_term(&m->replica) &&
+                              member_deadline(m).us <= m->read_retry_at.us,
                           "a read is not sent to the leader, or has no timer");
     }
 }
@@ -510,9 +532,11 @@ void audit_member_look(struct audit_node *n)
         covered = covered || p->read_covered != 0;
 
         audit_rule_always(c, p->up == n->peers[id.v].up, "a member is wrong about a link");
-        audit_rule_always(
-            c, m->confirm_busy || m->rounds.n > 0 || p->read_seq + n->peers[id.v].read_seq == 0,
-            "a read is neither answered nor being confirmed");
+        audit_rule_always(c,
+                          m->confirm_busy || m->rounds.n > 0 ||
+                              (is_new_leader(m) && p->held.seq != 0) ||
+                              p->read_seq + n->peers[id.v].read_seq == 0,
+                          "a read is neither answered nor being confirmed");
         audit_rule_always(c, p->queued_seq == 0 || r->entry_busy || r->next_len > 0,
                           "a batch counts as being in flight, and is not");
         if (m->serving && !proc_id_eq(id, n->c.proc)) {

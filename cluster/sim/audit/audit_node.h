@@ -65,6 +65,7 @@ struct audit_member {
     struct instant oldest_read;    /* at the last turn */
     uint32_t pending_reads, reads; /* likewise; that have ended since */
     bool reading;                  /* a READ_INDEX has no answer yet */
+    uint64_t read_term;            /* in which that was sent */
     uint64_t round;                /* of the last READ_ROUND */
 
     uint64_t applied, hash_due; /* indexes */

@@ -86,7 +86,7 @@ json_t *bench_registrations(const struct bench_options *o, char ret_words[BENCH_
 json_t *bench_reads(const struct bench_options *o, char ret_words[BENCH_WORDS_LEN])
 {
     struct bench_site *site = bench_site_up(&(struct bench_site_size){
-        .nodes = o->nodes, .phones = 1, .recorder = true, .reads_by_index = o->by_index});
+        .nodes = o->nodes, .phones = 1, .recorder = true, .reads_by_entry = o->by_entry});
     json_t *figures =
         measure_rate(site, o, o->local ? BENCH_READ_LOCAL : BENCH_READ, "reads", ret_words);
 
@@ -94,7 +94,7 @@ json_t *bench_reads(const struct bench_options *o, char ret_words[BENCH_WORDS_LE
         text_add(ret_words, BENCH_WORDS_LEN, "; they are local, and can be stale");
     } else {
         text_add(ret_words, BENCH_WORDS_LEN, "; they are linearizable, by %s",
-                 o->by_index ? "ReadIndex" : "an entry");
+                 o->by_entry ? "an entry" : "ReadIndex");
     }
     return figures;
 }

@@ -15,7 +15,7 @@ struct bench_options {
     uint32_t rounds;
     uint32_t nodes, phones, agents;
     bool at_follower, hang;
-    bool local, by_index; /* how it reads */
+    bool local, by_entry; /* how it reads */
 };
 
 /* Start a cluster and measure. Returns the figures as JSON, and a sentence with them in

@@ -41,14 +41,14 @@ static void write_nodes(uint32_t nodes, char text[TEXT_LEN])
 static void write_raft(const struct bench_site_size *size, char text[TEXT_LEN])
 {
     const bool many = size->nodes > MEMBERS_VOTERS_DEFAULT;
-    if (many || size->reads_by_index) {
+    if (many || size->reads_by_entry) {
         text_add(text, TEXT_LEN, "raft:\n");
     }
     if (many) {
         text_add(text, TEXT_LEN, "  voters: %u\n", size->nodes);
     }
-    if (size->reads_by_index) {
-        text_add(text, TEXT_LEN, "  reads: index\n");
+    if (size->reads_by_entry) {
+        text_add(text, TEXT_LEN, "  reads: entry\n");
     }
 }
 

@@ -15,7 +15,7 @@ struct bench_site_size {
     uint32_t cti_clients; /* for all events; with them, every agent has a desktop client, too */
     uint32_t calls_per_s; /* to the agents; only with `cti_clients` */
     bool recorder;
-    bool reads_by_index;
+    bool reads_by_entry;
 };
 
 struct bench_site {

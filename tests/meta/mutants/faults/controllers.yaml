@@ -3,7 +3,7 @@ name: controllers
 title: The controller sides take turns
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 2, fleets: 1, groups: 2, phones: 40, agents: 24, gateways: 2,
-       agent_calls_per_second: 2.5, phone_calls_per_second: 1, snapshot_every: 40}
+       agent_calls_per_second: 2.5, phone_calls_per_second: 1, snapshot_every: 40, reads: entry}
 lookups: 4
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: leaders
 title: Leaders go in the middle of their work
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 40, agents: 4, gateways: 1,
-       agent_calls_per_second: 0.3, phone_calls_per_second: 0.3, snapshot_every: 20}
+       agent_calls_per_second: 0.3, phone_calls_per_second: 0.3, snapshot_every: 20, reads: entry}
 lookups: 40
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: moves
 title: Phones change their node under heavy traffic
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 72, sip_phones: 8, agents: 36, gateways: 3,
-       agent_calls_per_second: 6, phone_calls_per_second: 4, snapshot_every: 40}
+       agent_calls_per_second: 6, phone_calls_per_second: 4, snapshot_every: 40, reads: entry}
 lookups: 4
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: providers
 title: CTI Managers lose links and fall behind
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 48, agents: 40, gateways: 2,
-       agent_calls_per_second: 4, phone_calls_per_second: 1, snapshot_every: 40}
+       agent_calls_per_second: 4, phone_calls_per_second: 1, snapshot_every: 40, reads: entry}
 lookups: 4
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: routers
 title: Busy routers part and meet
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 1, groups: 2, phones: 130, agents: 120, gateways: 4,
-       agent_calls_per_second: 25, phone_calls_per_second: 0.2, snapshot_every: 40}
+       agent_calls_per_second: 25, phone_calls_per_second: 0.2, snapshot_every: 40, reads: entry}
 lookups: 4
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: wan
 title: A branch is cut off
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 40, agents: 16, gateways: 2,
-       agent_calls_per_second: 2, phone_calls_per_second: 3}
+       agent_calls_per_second: 2, phone_calls_per_second: 3, reads: entry}
 lookups: 4
 exact: true
 lose_quorum: true

@@ -3,7 +3,7 @@ name: case-1000045
 title: Regression case 1000045
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 164, agents: 38, gateways: 1,
-       agent_calls_per_second: 3.100, phone_calls_per_second: 1.195, traffic_seed: 15716640399179394063, snapshot_every: 81}
+       agent_calls_per_second: 3.100, phone_calls_per_second: 1.195, traffic_seed: 15716640399179394063, snapshot_every: 81, reads: entry}
 seed: 1000045
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-100622
 title: Regression case 100622
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 33, agents: 8, gateways: 1,
-       agent_calls_per_second: 0.488, phone_calls_per_second: 0.141, traffic_seed: 829488384483977854, snapshot_every: 35}
+       agent_calls_per_second: 0.488, phone_calls_per_second: 0.141, traffic_seed: 829488384483977854, snapshot_every: 35, reads: entry}
 seed: 100622
 lookups: 4
 exact: true

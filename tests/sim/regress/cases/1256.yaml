@@ -4,7 +4,7 @@ number: 0
 title: Regression case 1256
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 193, agents: 72, gateways: 4,
-       agent_calls_per_second: 4.864, phone_calls_per_second: 1.996, cti_clients: 3, snapshot_every: 34}
+       agent_calls_per_second: 4.864, phone_calls_per_second: 1.996, cti_clients: 3, snapshot_every: 34, reads: entry}
 seed: 1256
 lookups: 4
 target: leader

@@ -3,7 +3,7 @@ name: case-125804
 title: Regression case 125804
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 56, agents: 19, gateways: 2,
-       agent_calls_per_second: 1.551, phone_calls_per_second: 0.039, traffic_seed: 3933934954560219479}
+       agent_calls_per_second: 1.551, phone_calls_per_second: 0.039, traffic_seed: 3933934954560219479, reads: entry}
 seed: 125804
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-126884
 title: Regression case 126884
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 230, agents: 64, gateways: 4,
-       agent_calls_per_second: 1.705, phone_calls_per_second: 0.176, traffic_seed: 12418567968624737225, snapshot_every: 93}
+       agent_calls_per_second: 1.705, phone_calls_per_second: 0.176, traffic_seed: 12418567968624737225, snapshot_every: 93, reads: entry}
 seed: 126884
 lookups: 4
 exact: true

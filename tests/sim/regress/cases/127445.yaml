@@ -3,7 +3,7 @@ name: case-127445
 title: Regression case 127445
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 58, agents: 20, gateways: 2,
-       agent_calls_per_second: 0.654, phone_calls_per_second: 1.303, traffic_seed: 13067020593355160179, snapshot_every: 70}
+       agent_calls_per_second: 0.654, phone_calls_per_second: 1.303, traffic_seed: 13067020593355160179, snapshot_every: 70, reads: entry}
 seed: 127445
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-129141
 title: Regression case 129141
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 31, agents: 11, gateways: 1,
-       agent_calls_per_second: 0.493, phone_calls_per_second: 0.049, traffic_seed: 17924477324962426004}
+       agent_calls_per_second: 0.493, phone_calls_per_second: 0.049, traffic_seed: 17924477324962426004, reads: entry}
 seed: 129141
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-132082
 title: Regression case 132082
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 240, agents: 44, gateways: 2,
-       agent_calls_per_second: 3.121, phone_calls_per_second: 2.940, traffic_seed: 16732806500477522594}
+       agent_calls_per_second: 3.121, phone_calls_per_second: 2.940, traffic_seed: 16732806500477522594, reads: entry}
 seed: 132082
 lookups: 4
 exact: true

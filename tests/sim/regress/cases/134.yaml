@@ -3,7 +3,7 @@ name: case-134
 title: Regression case 134
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 15, agents: 2, gateways: 1,
-       agent_calls_per_second: 0.139, phone_calls_per_second: 0.314, traffic_seed: 14377244514706688760, snapshot_every: 35}
+       agent_calls_per_second: 0.139, phone_calls_per_second: 0.314, traffic_seed: 14377244514706688760, snapshot_every: 35, reads: entry}
 seed: 134
 lookups: 4
 exact: true

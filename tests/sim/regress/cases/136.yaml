@@ -3,7 +3,7 @@ name: case-136
 title: Regression case 136
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 2, fleets: 1, groups: 3, phones: 11, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.231, phone_calls_per_second: 0.106, traffic_seed: 13539864920231919147}
+       agent_calls_per_second: 0.231, phone_calls_per_second: 0.106, traffic_seed: 13539864920231919147, reads: entry}
 seed: 136
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-140762
 title: Regression case 140762
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 267, agents: 94, gateways: 1,
-       agent_calls_per_second: 4.746, phone_calls_per_second: 4.918, traffic_seed: 10394210234525331030}
+       agent_calls_per_second: 4.746, phone_calls_per_second: 4.918, traffic_seed: 10394210234525331030, reads: entry}
 seed: 140762
 lookups: 4
 exact: true

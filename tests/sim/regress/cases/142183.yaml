@@ -3,7 +3,7 @@ name: case-142183
 title: Regression case 142183
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 257, agents: 95, gateways: 2,
-       agent_calls_per_second: 0.476, phone_calls_per_second: 5.380, traffic_seed: 17753357761655639245, snapshot_every: 19}
+       agent_calls_per_second: 0.476, phone_calls_per_second: 5.380, traffic_seed: 17753357761655639245, snapshot_every: 19, reads: entry}
 seed: 142183
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-142382
 title: Regression case 142382
 backends: [sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 1, controllers: 2, fleets: 1, groups: 1, phones: 34, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.245, phone_calls_per_second: 0.375, traffic_seed: 7793159647685869595, snapshot_every: 81}
+       agent_calls_per_second: 0.245, phone_calls_per_second: 0.375, traffic_seed: 7793159647685869595, snapshot_every: 81, reads: entry}
 seed: 142382
 lookups: 1
 exact: true

@@ -4,7 +4,7 @@ name: case-152952
 title: Regression case 152952
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 2, fleets: 2, groups: 3, phones: 36, agents: 10, gateways: 3,
-       agent_calls_per_second: 0.495, phone_calls_per_second: 0.989, traffic_seed: 6773483452939489064}
+       agent_calls_per_second: 0.495, phone_calls_per_second: 0.989, traffic_seed: 6773483452939489064, reads: entry}
 seed: 152952
 lookups: 4
 exact: true

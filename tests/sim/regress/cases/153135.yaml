@@ -3,7 +3,7 @@ name: case-153135
 title: Regression case 153135
 backends: [sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 25, agents: 5, gateways: 1,
-       agent_calls_per_second: 0.385, phone_calls_per_second: 0.307, traffic_seed: 6389951588504811972}
+       agent_calls_per_second: 0.385, phone_calls_per_second: 0.307, traffic_seed: 6389951588504811972, reads: entry}
 seed: 153135
 lookups: 1
 exact: true

@@ -4,7 +4,7 @@ name: case-154243
 title: Regression case 154243
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 19, agents: 7, gateways: 1,
-       agent_calls_per_second: 0.545, phone_calls_per_second: 0.181, traffic_seed: 527159217778907923, snapshot_every: 75}
+       agent_calls_per_second: 0.545, phone_calls_per_second: 0.181, traffic_seed: 527159217778907923, snapshot_every: 75, reads: entry}
 seed: 154243
 lookups: 4
 exact: true

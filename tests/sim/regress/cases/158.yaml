@@ -3,7 +3,7 @@ name: case-158
 title: Regression case 158
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 2, fleets: 1, groups: 1, phones: 224, agents: 31, gateways: 3,
-       agent_calls_per_second: 1.008, phone_calls_per_second: 6.696, traffic_seed: 14391923209549902578, snapshot_every: 89}
+       agent_calls_per_second: 1.008, phone_calls_per_second: 6.696, traffic_seed: 14391923209549902578, snapshot_every: 89, reads: entry}
 seed: 158
 lookups: 4
 exact: true

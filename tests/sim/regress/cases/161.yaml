@@ -4,7 +4,7 @@ number: 0
 title: Regression case 161
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 22, agents: 9, gateways: 4,
-       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 86}
+       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 86, reads: entry}
 seed: 161
 lookups: 4
 target: leader

@@ -3,7 +3,7 @@ name: case-166882
 title: Regression case 166882
 backends: [sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 47, agents: 4, gateways: 4,
-       agent_calls_per_second: 0.419, phone_calls_per_second: 0.615, traffic_seed: 17231801490157900676, snapshot_every: 80}
+       agent_calls_per_second: 0.419, phone_calls_per_second: 0.615, traffic_seed: 17231801490157900676, snapshot_every: 80, reads: entry}
 seed: 166882
 lookups: 1
 exact: true

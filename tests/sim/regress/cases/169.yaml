@@ -4,7 +4,7 @@ name: case-169
 title: Regression case 169
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 15, agents: 7, gateways: 3,
-       agent_calls_per_second: 0.102, phone_calls_per_second: 0.419, traffic_seed: 17330422410061580625, snapshot_every: 16}
+       agent_calls_per_second: 0.102, phone_calls_per_second: 0.419, traffic_seed: 17330422410061580625, snapshot_every: 16, reads: entry}
 seed: 169
 lookups: 4
 exact: true

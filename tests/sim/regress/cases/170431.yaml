@@ -4,7 +4,7 @@ name: case-170431
 title: Regression case 170431
 backends: [sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 28, agents: 10, gateways: 2,
-       agent_calls_per_second: 0.455, phone_calls_per_second: 0.178, traffic_seed: 14832288557024426669, snapshot_every: 99}
+       agent_calls_per_second: 0.455, phone_calls_per_second: 0.178, traffic_seed: 14832288557024426669, snapshot_every: 99, reads: entry}
 seed: 170431
 lookups: 1
 exact: true

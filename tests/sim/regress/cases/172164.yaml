@@ -3,7 +3,7 @@ name: case-172164
 title: Regression case 172164
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 44, agents: 11, gateways: 2,
-       agent_calls_per_second: 0.752, phone_calls_per_second: 0.603, traffic_seed: 8925375861101536554, snapshot_every: 31}
+       agent_calls_per_second: 0.752, phone_calls_per_second: 0.603, traffic_seed: 8925375861101536554, snapshot_every: 31, reads: entry}
 seed: 172164
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-173
 title: Regression case 173
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 2, fleets: 1, groups: 3, phones: 14, agents: 3, gateways: 4,
-       agent_calls_per_second: 0.210, phone_calls_per_second: 0.056, islands: true, snapshot_every: 58}
+       agent_calls_per_second: 0.210, phone_calls_per_second: 0.056, islands: true, snapshot_every: 58, reads: entry}
 seed: 173
 lookups: 4
 target: leader

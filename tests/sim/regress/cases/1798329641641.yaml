@@ -3,7 +3,7 @@ name: case-1798329641641
 title: Regression case 1798329641641
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 280, agents: 129, gateways: 2,
-       agent_calls_per_second: 9.037, phone_calls_per_second: 4.462, snapshot_every: 55}
+       agent_calls_per_second: 9.037, phone_calls_per_second: 4.462, snapshot_every: 55, reads: entry}
 seed: 1798329641641
 lookups: 4
 target: leader

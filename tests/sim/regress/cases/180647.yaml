@@ -3,7 +3,7 @@ name: case-180647
 title: Regression case 180647
 backends: [sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 43, agents: 17, gateways: 3,
-       agent_calls_per_second: 0.938, phone_calls_per_second: 0.621, traffic_seed: 3135810049054679196}
+       agent_calls_per_second: 0.938, phone_calls_per_second: 0.621, traffic_seed: 3135810049054679196, reads: entry}
 seed: 180647
 lookups: 1
 exact: true

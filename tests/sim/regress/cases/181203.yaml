@@ -4,7 +4,7 @@ name: case-181203
 title: Regression case 181203
 backends: [sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 202, agents: 101, gateways: 2,
-       agent_calls_per_second: 6.300, phone_calls_per_second: 0.528, traffic_seed: 13196940985748882031, snapshot_every: 96}
+       agent_calls_per_second: 6.300, phone_calls_per_second: 0.528, traffic_seed: 13196940985748882031, snapshot_every: 96, reads: entry}
 seed: 181203
 lookups: 1
 exact: true

@@ -4,7 +4,7 @@ name: case-191624
 title: Regression case 191624
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 2, fleets: 2, groups: 2, phones: 27, agents: 12, gateways: 2,
-       agent_calls_per_second: 0.795, phone_calls_per_second: 0.459, traffic_seed: 5237952663138471547}
+       agent_calls_per_second: 0.795, phone_calls_per_second: 0.459, traffic_seed: 5237952663138471547, reads: entry}
 seed: 191624
 lookups: 4
 exact: true

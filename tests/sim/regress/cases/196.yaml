@@ -4,7 +4,7 @@ number: 0
 title: Regression case 196
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 24, agents: 7, gateways: 4,
-       agent_calls_per_second: 0.462, phone_calls_per_second: 0.193, sip_phones: 11, islands: true}
+       agent_calls_per_second: 0.462, phone_calls_per_second: 0.193, sip_phones: 11, islands: true, reads: entry}
 seed: 196
 lookups: 4
 target: leader

@@ -3,7 +3,7 @@ name: case-197
 title: Regression case 197
 backends: [sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 158, agents: 73, gateways: 2,
-       agent_calls_per_second: 2.414, phone_calls_per_second: 3.001, traffic_seed: 1025454831209278282}
+       agent_calls_per_second: 2.414, phone_calls_per_second: 3.001, traffic_seed: 1025454831209278282, reads: entry}
 seed: 197
 lookups: 1
 exact: true

@@ -3,7 +3,7 @@ name: case-2000057
 title: Regression case 2000057
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 58, agents: 22, gateways: 4,
-       agent_calls_per_second: 1.348, phone_calls_per_second: 1.016, traffic_seed: 532305106020086073, snapshot_every: 21}
+       agent_calls_per_second: 1.348, phone_calls_per_second: 1.016, traffic_seed: 532305106020086073, snapshot_every: 21, reads: entry}
 seed: 2000057
 lookups: 4
 exact: true

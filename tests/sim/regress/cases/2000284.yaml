@@ -4,7 +4,7 @@ name: case-2000284
 title: Regression case 2000284
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 27, agents: 12, gateways: 4,
-       agent_calls_per_second: 0.673, phone_calls_per_second: 0.660, traffic_seed: 2649815334256389826}
+       agent_calls_per_second: 0.673, phone_calls_per_second: 0.660, traffic_seed: 2649815334256389826, reads: entry}
 seed: 2000284
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-2000431
 title: Regression case 2000431
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 155, agents: 11, gateways: 1,
-       agent_calls_per_second: 0.651, phone_calls_per_second: 2.064, traffic_seed: 4262384774690900101}
+       agent_calls_per_second: 0.651, phone_calls_per_second: 2.064, traffic_seed: 4262384774690900101, reads: entry}
 seed: 2000431
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-2001075
 title: Regression case 2001075
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 34, agents: 5, gateways: 2,
-       agent_calls_per_second: 0.378, phone_calls_per_second: 0.236, traffic_seed: 3310680552385376046, snapshot_every: 31}
+       agent_calls_per_second: 0.378, phone_calls_per_second: 0.236, traffic_seed: 3310680552385376046, snapshot_every: 31, reads: entry}
 seed: 2001075
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-205464
 title: Regression case 205464
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 2, groups: 1, phones: 14, agents: 6, gateways: 4,
-       agent_calls_per_second: 0.498, phone_calls_per_second: 0.033, traffic_seed: 14453832070492078639, snapshot_every: 62}
+       agent_calls_per_second: 0.498, phone_calls_per_second: 0.033, traffic_seed: 14453832070492078639, snapshot_every: 62, reads: entry}
 seed: 205464
 lookups: 4
 exact: true

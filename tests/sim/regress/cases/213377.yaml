@@ -4,7 +4,7 @@ name: case-213377
 title: Regression case 213377
 backends: [sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 294, agents: 115, gateways: 4,
-       agent_calls_per_second: 6.091, phone_calls_per_second: 7.229, traffic_seed: 15178510838477622227, snapshot_every: 63}
+       agent_calls_per_second: 6.091, phone_calls_per_second: 7.229, traffic_seed: 15178510838477622227, snapshot_every: 63, reads: entry}
 seed: 213377
 lookups: 1
 exact: true

@@ -3,7 +3,7 @@ name: case-226
 title: Regression case 226
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 2, groups: 1, phones: 16, agents: 3, gateways: 1,
-       agent_calls_per_second: 0.181, phone_calls_per_second: 0.010, traffic_seed: 214777228411708992, snapshot_every: 64}
+       agent_calls_per_second: 0.181, phone_calls_per_second: 0.010, traffic_seed: 214777228411708992, snapshot_every: 64, reads: entry}
 seed: 226
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-229002
 title: Regression case 229002
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 203, agents: 34, gateways: 1,
-       agent_calls_per_second: 0.779, phone_calls_per_second: 3.755, traffic_seed: 12418239706334453172, snapshot_every: 41}
+       agent_calls_per_second: 0.779, phone_calls_per_second: 3.755, traffic_seed: 12418239706334453172, snapshot_every: 41, reads: entry}
 seed: 229002
 lookups: 4
 exact: true

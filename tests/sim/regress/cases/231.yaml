@@ -3,7 +3,7 @@ name: case-231
 title: Regression case 231
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 135, agents: 11, gateways: 3,
-       agent_calls_per_second: 0.111, phone_calls_per_second: 2.712, traffic_seed: 16965554564113720411, snapshot_every: 82}
+       agent_calls_per_second: 0.111, phone_calls_per_second: 2.712, traffic_seed: 16965554564113720411, snapshot_every: 82, reads: entry}
 seed: 231
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-241878
 title: Regression case 241878
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 86, agents: 31, gateways: 4,
-       agent_calls_per_second: 2.523, phone_calls_per_second: 0.503, traffic_seed: 11682413316587868124}
+       agent_calls_per_second: 2.523, phone_calls_per_second: 0.503, traffic_seed: 11682413316587868124, reads: entry}
 seed: 241878
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-247102
 title: Regression case 247102
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 2, groups: 3, phones: 29, agents: 5, gateways: 4,
-       agent_calls_per_second: 0.264, phone_calls_per_second: 0.457, traffic_seed: 9815703747833692914, snapshot_every: 35}
+       agent_calls_per_second: 0.264, phone_calls_per_second: 0.457, traffic_seed: 9815703747833692914, snapshot_every: 35, reads: entry}
 seed: 247102
 lookups: 4
 exact: true

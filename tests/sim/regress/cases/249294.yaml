@@ -4,7 +4,7 @@ name: case-249294
 title: Regression case 249294
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 2, fleets: 1, groups: 3, phones: 54, agents: 16, gateways: 4,
-       agent_calls_per_second: 0.721, phone_calls_per_second: 0.173, traffic_seed: 15479598367565438200, snapshot_every: 94}
+       agent_calls_per_second: 0.721, phone_calls_per_second: 0.173, traffic_seed: 15479598367565438200, snapshot_every: 94, reads: entry}
 seed: 249294
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-271
 title: Regression case 271
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 2, groups: 1, phones: 43, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.166, phone_calls_per_second: 1.206, traffic_seed: 6500861625228107465}
+       agent_calls_per_second: 0.166, phone_calls_per_second: 1.206, traffic_seed: 6500861625228107465, reads: entry}
 seed: 271
 lookups: 4
 exact: true

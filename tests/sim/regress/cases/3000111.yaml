@@ -4,7 +4,7 @@ name: case-3000111
 title: Regression case 3000111
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 14, agents: 7, gateways: 3,
-       agent_calls_per_second: 0.613, phone_calls_per_second: 0.221, traffic_seed: 9018781608492426864}
+       agent_calls_per_second: 0.613, phone_calls_per_second: 0.221, traffic_seed: 9018781608492426864, reads: entry}
 seed: 3000111
 lookups: 4
 exact: true

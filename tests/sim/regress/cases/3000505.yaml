@@ -3,7 +3,7 @@ name: case-3000505
 title: Regression case 3000505
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 129, agents: 5, gateways: 3,
-       agent_calls_per_second: 0.156, phone_calls_per_second: 1.685, traffic_seed: 204451397926562288, snapshot_every: 64}
+       agent_calls_per_second: 0.156, phone_calls_per_second: 1.685, traffic_seed: 204451397926562288, snapshot_every: 64, reads: entry}
 seed: 3000505
 lookups: 4
 exact: true

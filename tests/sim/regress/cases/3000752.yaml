@@ -4,7 +4,7 @@ name: case-3000752
 title: Regression case 3000752
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 86, agents: 3, gateways: 1,
-       agent_calls_per_second: 0.336, phone_calls_per_second: 1.973, traffic_seed: 3030014599975931536, snapshot_every: 15}
+       agent_calls_per_second: 0.336, phone_calls_per_second: 1.973, traffic_seed: 3030014599975931536, snapshot_every: 15, reads: entry}
 seed: 3000752
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-3001620
 title: Regression case 3001620
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 2, groups: 1, phones: 48, agents: 23, gateways: 2,
-       agent_calls_per_second: 1.267, phone_calls_per_second: 0.346, traffic_seed: 17796185325377685117}
+       agent_calls_per_second: 1.267, phone_calls_per_second: 0.346, traffic_seed: 17796185325377685117, reads: entry}
 seed: 3001620
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-3002311
 title: Regression case 3002311
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 51, agents: 15, gateways: 4,
-       agent_calls_per_second: 0.432, phone_calls_per_second: 1.440, traffic_seed: 16457546182246029820, snapshot_every: 29}
+       agent_calls_per_second: 0.432, phone_calls_per_second: 1.440, traffic_seed: 16457546182246029820, snapshot_every: 29, reads: entry}
 seed: 3002311
 lookups: 4
 exact: true

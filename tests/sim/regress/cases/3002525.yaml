@@ -3,7 +3,7 @@ name: case-3002525
 title: Regression case 3002525
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 26, agents: 13, gateways: 2,
-       agent_calls_per_second: 0.681, phone_calls_per_second: 0.751, traffic_seed: 9417243170783224935}
+       agent_calls_per_second: 0.681, phone_calls_per_second: 0.751, traffic_seed: 9417243170783224935, reads: entry}
 seed: 3002525
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-3003711
 title: Regression case 3003711
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 14, agents: 4, gateways: 4,
-       agent_calls_per_second: 0.105, phone_calls_per_second: 0.236, traffic_seed: 3151235427803329598, snapshot_every: 28}
+       agent_calls_per_second: 0.105, phone_calls_per_second: 0.236, traffic_seed: 3151235427803329598, snapshot_every: 28, reads: entry}
 seed: 3003711
 lookups: 4
 exact: true

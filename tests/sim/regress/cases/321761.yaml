@@ -4,7 +4,7 @@ name: case-321761
 title: Regression case 321761
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 110, agents: 32, gateways: 3,
-       agent_calls_per_second: 1.727, phone_calls_per_second: 2.313, traffic_seed: 732071938024317249, snapshot_every: 31}
+       agent_calls_per_second: 1.727, phone_calls_per_second: 2.313, traffic_seed: 732071938024317249, snapshot_every: 31, reads: entry}
 seed: 321761
 lookups: 4
 exact: true

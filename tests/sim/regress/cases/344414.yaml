@@ -4,7 +4,7 @@ name: case-344414
 title: Regression case 344414
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 2, fleets: 1, groups: 3, phones: 46, agents: 13, gateways: 1,
-       agent_calls_per_second: 1.079, phone_calls_per_second: 1.253, traffic_seed: 7158319835925365822, snapshot_every: 35}
+       agent_calls_per_second: 1.079, phone_calls_per_second: 1.253, traffic_seed: 7158319835925365822, snapshot_every: 35, reads: entry}
 seed: 344414
 lookups: 4
 exact: true

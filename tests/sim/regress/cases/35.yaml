@@ -3,7 +3,7 @@ name: case-35
 title: Regression case 35
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 31, agents: 8, gateways: 2,
-       agent_calls_per_second: 0.525, phone_calls_per_second: 0.569, traffic_seed: 12288578607178394096, snapshot_every: 94}
+       agent_calls_per_second: 0.525, phone_calls_per_second: 0.569, traffic_seed: 12288578607178394096, snapshot_every: 94, reads: entry}
 seed: 35
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-358091
 title: Regression case 358091
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 49, agents: 13, gateways: 2,
-       agent_calls_per_second: 0.953, phone_calls_per_second: 1.345, traffic_seed: 12543717781170286360, snapshot_every: 46}
+       agent_calls_per_second: 0.953, phone_calls_per_second: 1.345, traffic_seed: 12543717781170286360, snapshot_every: 46, reads: entry}
 seed: 358091
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-358854
 title: Regression case 358854
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 53, agents: 25, gateways: 3,
-       agent_calls_per_second: 0.403, phone_calls_per_second: 0.212, traffic_seed: 8909794607609443697, snapshot_every: 16}
+       agent_calls_per_second: 0.403, phone_calls_per_second: 0.212, traffic_seed: 8909794607609443697, snapshot_every: 16, reads: entry}
 seed: 358854
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-359
 title: Regression case 359
 backends: [sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 2, groups: 1, phones: 20, agents: 2, gateways: 2,
-       agent_calls_per_second: 0.226, phone_calls_per_second: 0.280, traffic_seed: 8961796860275652055, snapshot_every: 13}
+       agent_calls_per_second: 0.226, phone_calls_per_second: 0.280, traffic_seed: 8961796860275652055, snapshot_every: 13, reads: entry}
 seed: 359
 lookups: 1
 exact: true

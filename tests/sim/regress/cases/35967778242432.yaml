@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 2, fleets: 2, groups: 1, phones: 24, agents: 12, gateways: 1,
-       agent_calls_per_second: 0.296, phone_calls_per_second: 0.503}
+       agent_calls_per_second: 0.296, phone_calls_per_second: 0.503, reads: entry}
 seed: 35967778242432
 lookups: 4
 target: leader

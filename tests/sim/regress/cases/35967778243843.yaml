@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 2, fleets: 2, groups: 3, phones: 19, agents: 5, gateways: 1,
-       agent_calls_per_second: 0.473, phone_calls_per_second: 0.160}
+       agent_calls_per_second: 0.473, phone_calls_per_second: 0.160, reads: entry}
 seed: 35967778243843
 lookups: 4
 target: leader

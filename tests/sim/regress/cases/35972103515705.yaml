@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 15, agents: 7, gateways: 3,
-       agent_calls_per_second: 0.144, phone_calls_per_second: 0.332, snapshot_every: 24}
+       agent_calls_per_second: 0.144, phone_calls_per_second: 0.332, snapshot_every: 24, reads: entry}
 seed: 35972103515705
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 261, agents: 108, gateways: 2,
-       agent_calls_per_second: 1.780, phone_calls_per_second: 0.352, snapshot_every: 28}
+       agent_calls_per_second: 1.780, phone_calls_per_second: 0.352, snapshot_every: 28, reads: entry}
 seed: 35972103515935
 lookups: 4
 target: leader

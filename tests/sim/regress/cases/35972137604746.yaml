@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 48, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.152, phone_calls_per_second: 0.646}
+       agent_calls_per_second: 0.152, phone_calls_per_second: 0.646, reads: entry}
 seed: 35972137604746
 lookups: 4
 target: leader

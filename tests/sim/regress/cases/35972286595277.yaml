@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 56, agents: 28, gateways: 2,
-       agent_calls_per_second: 2.089, phone_calls_per_second: 0.610}
+       agent_calls_per_second: 2.089, phone_calls_per_second: 0.610, reads: entry}
 seed: 35972286595277
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972426862461
 backends: [netns, sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 2, groups: 2, phones: 54, agents: 11, gateways: 4,
-       agent_calls_per_second: 0.089, phone_calls_per_second: 0.067}
+       agent_calls_per_second: 0.089, phone_calls_per_second: 0.067, reads: entry}
 seed: 35972426862461
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972426862792
 backends: [netns, sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 18, agents: 5, gateways: 3,
-       agent_calls_per_second: 0.444, phone_calls_per_second: 0.185, snapshot_every: 34}
+       agent_calls_per_second: 0.444, phone_calls_per_second: 0.185, snapshot_every: 34, reads: entry}
 seed: 35972426862792
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972426864111
 backends: [netns, sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 36, agents: 11, gateways: 2,
-       agent_calls_per_second: 0.791, phone_calls_per_second: 0.953, snapshot_every: 56}
+       agent_calls_per_second: 0.791, phone_calls_per_second: 0.953, snapshot_every: 56, reads: entry}
 seed: 35972426864111
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972426864355
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 2, fleets: 1, groups: 2, phones: 127, agents: 18, gateways: 2,
-       agent_calls_per_second: 0.725, phone_calls_per_second: 2.136}
+       agent_calls_per_second: 0.725, phone_calls_per_second: 2.136, reads: entry}
 seed: 35972426864355
 lookups: 4
 target: leader

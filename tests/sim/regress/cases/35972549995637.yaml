@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972549995637
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 12, agents: 3, gateways: 2,
-       agent_calls_per_second: 0.262, phone_calls_per_second: 0.330}
+       agent_calls_per_second: 0.262, phone_calls_per_second: 0.330, reads: entry}
 seed: 35972549995637
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972549999581
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 2, fleets: 1, groups: 2, phones: 22, agents: 4, gateways: 1,
-       agent_calls_per_second: 0.194, phone_calls_per_second: 0.410, snapshot_every: 12}
+       agent_calls_per_second: 0.194, phone_calls_per_second: 0.410, snapshot_every: 12, reads: entry}
 seed: 35972549999581
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35972922276079
 backends: [netns, sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 259, agents: 18, gateways: 2,
-       agent_calls_per_second: 0.712, phone_calls_per_second: 5.437}
+       agent_calls_per_second: 0.712, phone_calls_per_second: 5.437, reads: entry}
 seed: 35972922276079
 lookups: 1
 target: leader

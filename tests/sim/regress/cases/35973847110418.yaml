@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35973847110418
 backends: [netns, sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 159, agents: 51, gateways: 4,
-       agent_calls_per_second: 3.937, phone_calls_per_second: 1.123, snapshot_every: 21}
+       agent_calls_per_second: 3.937, phone_calls_per_second: 1.123, snapshot_every: 21, reads: entry}
 seed: 35973847110418
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35973847114865
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 258, agents: 128, gateways: 3,
-       agent_calls_per_second: 3.215, phone_calls_per_second: 5.027, snapshot_every: 85}
+       agent_calls_per_second: 3.215, phone_calls_per_second: 5.027, snapshot_every: 85, reads: entry}
 seed: 35973847114865
 lookups: 4
 target: leader

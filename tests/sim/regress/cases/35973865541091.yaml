@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35973865541091
 backends: [netns, sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 56, agents: 2, gateways: 1,
-       agent_calls_per_second: 0.260, phone_calls_per_second: 0.264, snapshot_every: 67}
+       agent_calls_per_second: 0.260, phone_calls_per_second: 0.264, snapshot_every: 67, reads: entry}
 seed: 35973865541091
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35973959102202
 backends: [netns, sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 159, agents: 76, gateways: 1,
-       agent_calls_per_second: 5.915, phone_calls_per_second: 2.909, snapshot_every: 65}
+       agent_calls_per_second: 5.915, phone_calls_per_second: 2.909, snapshot_every: 65, reads: entry}
 seed: 35973959102202
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 35974228280357
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 105, agents: 13, gateways: 4,
-       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 55}
+       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 55, reads: entry}
 seed: 35974228280357
 lookups: 4
 target: leader

@@ -3,7 +3,7 @@ name: case-369
 title: Regression case 369
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 41, agents: 16, gateways: 1,
-       agent_calls_per_second: 0.929, phone_calls_per_second: 0.964, traffic_seed: 3674914752229724206, snapshot_every: 62}
+       agent_calls_per_second: 0.929, phone_calls_per_second: 0.964, traffic_seed: 3674914752229724206, snapshot_every: 62, reads: entry}
 seed: 369
 lookups: 4
 exact: true

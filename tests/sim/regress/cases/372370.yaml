@@ -4,7 +4,7 @@ name: case-372370
 title: Regression case 372370
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 36, agents: 4, gateways: 4,
-       agent_calls_per_second: 0.354, phone_calls_per_second: 0.731, traffic_seed: 3692826678004618823}
+       agent_calls_per_second: 0.354, phone_calls_per_second: 0.731, traffic_seed: 3692826678004618823, reads: entry}
 seed: 372370
 lookups: 4
 exact: true

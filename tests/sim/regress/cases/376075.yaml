@@ -3,7 +3,7 @@ name: case-376075
 title: Regression case 376075
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 262, agents: 47, gateways: 4,
-       agent_calls_per_second: 2.424, phone_calls_per_second: 3.135, traffic_seed: 5858920586937114555}
+       agent_calls_per_second: 2.424, phone_calls_per_second: 3.135, traffic_seed: 5858920586937114555, reads: entry}
 seed: 376075
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-380
 title: Regression case 380
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 37, agents: 9, gateways: 4,
-       agent_calls_per_second: 0.584, phone_calls_per_second: 0.813, traffic_seed: 5280408031671377614, snapshot_every: 33}
+       agent_calls_per_second: 0.584, phone_calls_per_second: 0.813, traffic_seed: 5280408031671377614, snapshot_every: 33, reads: entry}
 seed: 380
 lookups: 4
 exact: true

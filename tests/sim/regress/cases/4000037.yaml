@@ -4,7 +4,7 @@ name: case-4000037
 title: Regression case 4000037
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 2, groups: 1, phones: 12, agents: 5, gateways: 2,
-       agent_calls_per_second: 0.418, phone_calls_per_second: 0.150, traffic_seed: 9854996151162127754, snapshot_every: 50}
+       agent_calls_per_second: 0.418, phone_calls_per_second: 0.150, traffic_seed: 9854996151162127754, snapshot_every: 50, reads: entry}
 seed: 4000037
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-42
 title: Regression case 42
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 59, agents: 19, gateways: 4,
-       agent_calls_per_second: 0.204, phone_calls_per_second: 0.850, traffic_seed: 11690694268101979057, snapshot_every: 48}
+       agent_calls_per_second: 0.204, phone_calls_per_second: 0.850, traffic_seed: 11690694268101979057, snapshot_every: 48, reads: entry}
 seed: 42
 lookups: 4
 exact: true

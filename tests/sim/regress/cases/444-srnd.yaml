@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 193, agents: 18, gateways: 1,
-       agent_calls_per_second: 0.276, phone_calls_per_second: 3.148, snapshot_every: 67}
+       agent_calls_per_second: 0.276, phone_calls_per_second: 3.148, snapshot_every: 67, reads: entry}
 seed: 444
 lookups: 1
 target: leader

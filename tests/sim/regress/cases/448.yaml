@@ -3,7 +3,7 @@ name: case-448
 title: Regression case 448
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 39, agents: 4, gateways: 1,
-       agent_calls_per_second: 0.172, phone_calls_per_second: 0.771, traffic_seed: 2589233895937566393, snapshot_every: 94}
+       agent_calls_per_second: 0.172, phone_calls_per_second: 0.771, traffic_seed: 2589233895937566393, snapshot_every: 94, reads: entry}
 seed: 448
 lookups: 4
 exact: true

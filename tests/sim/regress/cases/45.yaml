@@ -3,7 +3,7 @@ name: case-45
 title: Regression case 45
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 253, agents: 48, gateways: 3,
-       agent_calls_per_second: 2.506, phone_calls_per_second: 3.178, traffic_seed: 10908637687664555356, snapshot_every: 9}
+       agent_calls_per_second: 2.506, phone_calls_per_second: 3.178, traffic_seed: 10908637687664555356, snapshot_every: 9, reads: entry}
 seed: 45
 lookups: 4
 exact: true

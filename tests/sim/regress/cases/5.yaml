@@ -3,7 +3,7 @@ name: case-5
 title: Regression case 5
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 128, agents: 52, gateways: 3,
-       agent_calls_per_second: 3.813, phone_calls_per_second: 1.039, traffic_seed: 4922175824252752592, snapshot_every: 59}
+       agent_calls_per_second: 3.813, phone_calls_per_second: 1.039, traffic_seed: 4922175824252752592, snapshot_every: 59, reads: entry}
 seed: 5
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 50001696
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 31, agents: 14, gateways: 1,
-       agent_calls_per_second: 1.176, phone_calls_per_second: 0.615}
+       agent_calls_per_second: 1.176, phone_calls_per_second: 0.615, reads: entry}
 seed: 50001696
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 50003271
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 36, agents: 13, gateways: 1,
-       agent_calls_per_second: 0.166, phone_calls_per_second: 0.116}
+       agent_calls_per_second: 0.166, phone_calls_per_second: 0.116, reads: entry}
 seed: 50003271
 lookups: 4
 target: leader

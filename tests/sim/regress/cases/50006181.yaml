@@ -4,7 +4,7 @@ number: 0
 title: Regression case 50006181
 backends: [netns, sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 75, agents: 29, gateways: 4,
-       agent_calls_per_second: 1.839, phone_calls_per_second: 1.989}
+       agent_calls_per_second: 1.839, phone_calls_per_second: 1.989, reads: entry}
 seed: 50006181
 lookups: 1
 target: leader

@@ -3,7 +3,7 @@ name: case-509
 title: Regression case 509
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 32, agents: 4, gateways: 3,
-       agent_calls_per_second: 0.368, phone_calls_per_second: 0.858, cti_clients: 3, snapshot_every: 86}
+       agent_calls_per_second: 0.368, phone_calls_per_second: 0.858, cti_clients: 3, snapshot_every: 86, reads: entry}
 seed: 509
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-52
 title: Regression case 52
 backends: [sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 18, agents: 7, gateways: 1,
-       agent_calls_per_second: 0.420, phone_calls_per_second: 0.479, traffic_seed: 15660022952610600103, snapshot_every: 58}
+       agent_calls_per_second: 0.420, phone_calls_per_second: 0.479, traffic_seed: 15660022952610600103, snapshot_every: 58, reads: entry}
 seed: 52
 lookups: 1
 exact: true

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 60000708
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 104, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 35}
+       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 35, reads: entry}
 seed: 60000708
 lookups: 4
 target: leader

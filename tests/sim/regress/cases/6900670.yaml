@@ -4,7 +4,7 @@ number: 0
 title: Regression case 6900670
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 208, agents: 77, gateways: 1,
-       agent_calls_per_second: 4.148, phone_calls_per_second: 5.306, snapshot_every: 13}
+       agent_calls_per_second: 4.148, phone_calls_per_second: 5.306, snapshot_every: 13, reads: entry}
 seed: 6900670
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 6900752
 backends: [netns, sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 25, agents: 11, gateways: 3,
-       agent_calls_per_second: 0.279, phone_calls_per_second: 0.103, snapshot_every: 68}
+       agent_calls_per_second: 0.279, phone_calls_per_second: 0.103, snapshot_every: 68, reads: entry}
 seed: 6900752
 lookups: 1
 target: leader

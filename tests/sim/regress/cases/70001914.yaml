@@ -4,7 +4,7 @@ number: 0
 title: Regression case 70001914
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 2, fleets: 2, groups: 2, phones: 253, agents: 62, gateways: 3,
-       agent_calls_per_second: 3.571, phone_calls_per_second: 2.083}
+       agent_calls_per_second: 3.571, phone_calls_per_second: 2.083, reads: entry}
 seed: 70001914
 lookups: 4
 target: leader

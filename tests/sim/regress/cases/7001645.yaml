@@ -3,7 +3,7 @@ name: case-7001645
 title: Regression case 7001645
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 260, agents: 41, gateways: 4,
-       agent_calls_per_second: 0.697, phone_calls_per_second: 2.090}
+       agent_calls_per_second: 0.697, phone_calls_per_second: 2.090, reads: entry}
 seed: 7001645
 lookups: 4
 target: leader

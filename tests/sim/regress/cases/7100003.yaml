@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [local, netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 2, fleets: 1, groups: 2, phones: 32, agents: 9, gateways: 1,
-       agent_calls_per_second: 0.135, phone_calls_per_second: 0.326}
+       agent_calls_per_second: 0.135, phone_calls_per_second: 0.326, reads: entry}
 seed: 7100003
 lookups: 4
 target: leader

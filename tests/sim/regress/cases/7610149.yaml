@@ -3,7 +3,7 @@ name: case-7610149
 title: Regression case 7610149
 backends: [sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 25, agents: 10, gateways: 4,
-       agent_calls_per_second: 0.417, phone_calls_per_second: 0.225, snapshot_every: 89}
+       agent_calls_per_second: 0.417, phone_calls_per_second: 0.225, snapshot_every: 89, reads: entry}
 seed: 7610149
 lookups: 1
 fickle_percent: 10

@@ -3,7 +3,7 @@ name: case-7712785
 title: Regression case 7712785
 backends: [sim]
 site: {profile: srnd, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 30, agents: 15, gateways: 3,
-       agent_calls_per_second: 0.358, phone_calls_per_second: 0.487, traffic_seed: 2902556098432184318}
+       agent_calls_per_second: 0.358, phone_calls_per_second: 0.487, traffic_seed: 2902556098432184318, reads: entry}
 seed: 7712785
 lookups: 1
 exact: true

@@ -3,7 +3,7 @@ name: case-7723417
 title: Regression case 7723417
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 52, agents: 3, gateways: 3,
-       agent_calls_per_second: 0.293, phone_calls_per_second: 0.047, traffic_seed: 9515347948807305014}
+       agent_calls_per_second: 0.293, phone_calls_per_second: 0.047, traffic_seed: 9515347948807305014, reads: entry}
 seed: 7723417
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-796
 title: Regression case 796
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 48, agents: 19, gateways: 1,
-       agent_calls_per_second: 1.548, phone_calls_per_second: 1.325, traffic_seed: 1770746476456837776, snapshot_every: 48}
+       agent_calls_per_second: 1.548, phone_calls_per_second: 1.325, traffic_seed: 1770746476456837776, snapshot_every: 48, reads: entry}
 seed: 796
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 8000915
 backends: [local, netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 59, agents: 11, gateways: 3,
-       agent_calls_per_second: 0.791, phone_calls_per_second: 1.153, sip_phones: 24, snapshot_every: 51}
+       agent_calls_per_second: 0.791, phone_calls_per_second: 1.153, sip_phones: 24, snapshot_every: 51, reads: entry}
 seed: 8000915
 lookups: 4
 target: leader

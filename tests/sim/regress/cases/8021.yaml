@@ -3,7 +3,7 @@ name: case-8021
 title: Regression case 8021
 backends: [netns, sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 2, groups: 3, phones: 55, agents: 25, gateways: 3,
-       agent_calls_per_second: 1.929, phone_calls_per_second: 0.674, islands: true}
+       agent_calls_per_second: 1.929, phone_calls_per_second: 0.674, islands: true, reads: entry}
 seed: 8021
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ name: case-83
 title: Regression case 83
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 31, agents: 15, gateways: 4,
-       agent_calls_per_second: 0.254, phone_calls_per_second: 0.141, traffic_seed: 11345738015633651624, snapshot_every: 87}
+       agent_calls_per_second: 0.254, phone_calls_per_second: 0.141, traffic_seed: 11345738015633651624, snapshot_every: 87, reads: entry}
 seed: 83
 lookups: 4
 exact: true

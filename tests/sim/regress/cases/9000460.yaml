@@ -3,7 +3,7 @@ name: case-9000460
 title: Regression case 9000460
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 160, agents: 71, gateways: 4,
-       agent_calls_per_second: 5.668, phone_calls_per_second: 1.968, traffic_seed: 12544185308385977469}
+       agent_calls_per_second: 5.668, phone_calls_per_second: 1.968, traffic_seed: 12544185308385977469, reads: entry}
 seed: 9000460
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-9001420
 title: Regression case 9001420
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 287, agents: 140, gateways: 2,
-       agent_calls_per_second: 6.074, phone_calls_per_second: 3.743, traffic_seed: 3204136950286603880}
+       agent_calls_per_second: 6.074, phone_calls_per_second: 3.743, traffic_seed: 3204136950286603880, reads: entry}
 seed: 9001420
 lookups: 4
 exact: true

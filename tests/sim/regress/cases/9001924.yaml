@@ -4,7 +4,7 @@ name: case-9001924
 title: Regression case 9001924
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 44, agents: 15, gateways: 2,
-       agent_calls_per_second: 0.922, phone_calls_per_second: 0.117, traffic_seed: 9814991043994713233}
+       agent_calls_per_second: 0.922, phone_calls_per_second: 0.117, traffic_seed: 9814991043994713233, reads: entry}
 seed: 9001924
 lookups: 4
 exact: true

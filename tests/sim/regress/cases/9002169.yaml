@@ -4,7 +4,7 @@ name: case-9002169
 title: Regression case 9002169
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 1, phones: 12, agents: 6, gateways: 3,
-       agent_calls_per_second: 0.219, phone_calls_per_second: 0.210, traffic_seed: 17719565632475140014, snapshot_every: 28}
+       agent_calls_per_second: 0.219, phone_calls_per_second: 0.210, traffic_seed: 17719565632475140014, snapshot_every: 28, reads: entry}
 seed: 9002169
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-9002971
 title: Regression case 9002971
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 135, agents: 61, gateways: 4,
-       agent_calls_per_second: 3.115, phone_calls_per_second: 3.362, traffic_seed: 8298999421759802926, snapshot_every: 60}
+       agent_calls_per_second: 3.115, phone_calls_per_second: 3.362, traffic_seed: 8298999421759802926, snapshot_every: 60, reads: entry}
 seed: 9002971
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-9010271
 title: Regression case 9010271
 backends: [sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 35, agents: 7, gateways: 4,
-       agent_calls_per_second: 0.633, phone_calls_per_second: 0.768, traffic_seed: 3181471880000264500, snapshot_every: 70}
+       agent_calls_per_second: 0.633, phone_calls_per_second: 0.768, traffic_seed: 3181471880000264500, snapshot_every: 70, reads: entry}
 seed: 9010271
 lookups: 1
 exact: true

@@ -3,7 +3,7 @@ name: case-9010673
 title: Regression case 9010673
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 192, agents: 87, gateways: 4,
-       agent_calls_per_second: 6.538, phone_calls_per_second: 2.629, traffic_seed: 10999497095391019408, snapshot_every: 17}
+       agent_calls_per_second: 6.538, phone_calls_per_second: 2.629, traffic_seed: 10999497095391019408, snapshot_every: 17, reads: entry}
 seed: 9010673
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-9020491
 title: Regression case 9020491
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 225, agents: 80, gateways: 4,
-       agent_calls_per_second: 2.626, phone_calls_per_second: 6.514, traffic_seed: 18162325138003119876, snapshot_every: 67}
+       agent_calls_per_second: 2.626, phone_calls_per_second: 6.514, traffic_seed: 18162325138003119876, snapshot_every: 67, reads: entry}
 seed: 9020491
 lookups: 4
 exact: true

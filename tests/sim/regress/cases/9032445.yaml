@@ -4,7 +4,7 @@ name: case-9032445
 title: Regression case 9032445
 backends: [sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 1, controllers: 1, fleets: 2, groups: 1, phones: 35, agents: 11, gateways: 4,
-       agent_calls_per_second: 0.884, phone_calls_per_second: 0.678, traffic_seed: 11550747624492699491, snapshot_every: 27}
+       agent_calls_per_second: 0.884, phone_calls_per_second: 0.678, traffic_seed: 11550747624492699491, snapshot_every: 27, reads: entry}
 seed: 9032445
 lookups: 1
 exact: true

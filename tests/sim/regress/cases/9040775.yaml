@@ -3,7 +3,7 @@ name: case-9040775
 title: Regression case 9040775
 backends: [sim]
 site: {profile: srnd, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 2, phones: 56, agents: 4, gateways: 4,
-       agent_calls_per_second: 0.351, phone_calls_per_second: 0.957, traffic_seed: 1480461291817500741, snapshot_every: 96}
+       agent_calls_per_second: 0.351, phone_calls_per_second: 0.957, traffic_seed: 1480461291817500741, snapshot_every: 96, reads: entry}
 seed: 9040775
 lookups: 1
 exact: true

@@ -4,7 +4,7 @@ name: case-9050233
 title: Regression case 9050233
 backends: [sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 207, agents: 25, gateways: 3,
-       agent_calls_per_second: 1.475, phone_calls_per_second: 3.861, traffic_seed: 1710720295907770759, snapshot_every: 98}
+       agent_calls_per_second: 1.475, phone_calls_per_second: 3.861, traffic_seed: 1710720295907770759, snapshot_every: 98, reads: entry}
 seed: 9050233
 lookups: 1
 exact: true

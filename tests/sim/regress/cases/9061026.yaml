@@ -3,7 +3,7 @@ name: case-9061026
 title: Regression case 9061026
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 32, agents: 2, gateways: 1,
-       agent_calls_per_second: 0.200, phone_calls_per_second: 0.914, traffic_seed: 9115333405602458221, snapshot_every: 31}
+       agent_calls_per_second: 0.200, phone_calls_per_second: 0.914, traffic_seed: 9115333405602458221, snapshot_every: 31, reads: entry}
 seed: 9061026
 lookups: 4
 exact: true

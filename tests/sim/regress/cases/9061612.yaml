@@ -3,7 +3,7 @@ name: case-9061612
 title: Regression case 9061612
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 31, agents: 2, gateways: 4,
-       agent_calls_per_second: 0.219, phone_calls_per_second: 0.878, traffic_seed: 18352714261275642382, snapshot_every: 11}
+       agent_calls_per_second: 0.219, phone_calls_per_second: 0.878, traffic_seed: 18352714261275642382, snapshot_every: 11, reads: entry}
 seed: 9061612
 lookups: 4
 exact: true

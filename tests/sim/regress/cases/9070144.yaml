@@ -4,7 +4,7 @@ name: case-9070144
 title: Regression case 9070144
 backends: [sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 55, agents: 11, gateways: 2,
-       agent_calls_per_second: 0.845, phone_calls_per_second: 1.481, traffic_seed: 17817797730889105628, snapshot_every: 61}
+       agent_calls_per_second: 0.845, phone_calls_per_second: 1.481, traffic_seed: 17817797730889105628, snapshot_every: 61, reads: entry}
 seed: 9070144
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-9070261
 title: Regression case 9070261
 backends: [sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 22, agents: 2, gateways: 2,
-       agent_calls_per_second: 0.142, phone_calls_per_second: 0.306, traffic_seed: 16200134709443932247}
+       agent_calls_per_second: 0.142, phone_calls_per_second: 0.306, traffic_seed: 16200134709443932247, reads: entry}
 seed: 9070261
 lookups: 4
 exact: true

@@ -3,7 +3,7 @@ name: case-9080055
 title: Regression case 9080055
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 147, agents: 72, gateways: 1,
-       agent_calls_per_second: 5.533, phone_calls_per_second: 1.181, traffic_seed: 11126179782126413622}
+       agent_calls_per_second: 5.533, phone_calls_per_second: 1.181, traffic_seed: 11126179782126413622, reads: entry}
 seed: 9080055
 lookups: 4
 exact: true

@@ -4,7 +4,7 @@ name: case-9091375
 title: Regression case 9091375
 backends: [sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 10, agents: 2, gateways: 3,
-       agent_calls_per_second: 0.193, phone_calls_per_second: 0.259, traffic_seed: 936284607366136221, snapshot_every: 18}
+       agent_calls_per_second: 0.193, phone_calls_per_second: 0.259, traffic_seed: 936284607366136221, snapshot_every: 18, reads: entry}
 seed: 9091375
 lookups: 4
 exact: true

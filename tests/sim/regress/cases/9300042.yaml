@@ -3,7 +3,7 @@ name: case-9300042
 title: Regression case 9300042
 backends: [sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 236, agents: 118, gateways: 3,
-       agent_calls_per_second: 9.405, phone_calls_per_second: 6.110}
+       agent_calls_per_second: 9.405, phone_calls_per_second: 6.110, reads: entry}
 seed: 9300042
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 9400186
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 2, fleets: 1, groups: 1, phones: 118, agents: 54, gateways: 4,
-       agent_calls_per_second: 0.296, phone_calls_per_second: 0.293, snapshot_every: 46}
+       agent_calls_per_second: 0.296, phone_calls_per_second: 0.293, snapshot_every: 46, reads: entry}
 seed: 9400186
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 9508612
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 2, phones: 26, agents: 12, gateways: 4,
-       agent_calls_per_second: 0.951, phone_calls_per_second: 0.600, snapshot_every: 14}
+       agent_calls_per_second: 0.951, phone_calls_per_second: 0.600, snapshot_every: 14, reads: entry}
 seed: 9508612
 lookups: 4
 target: leader

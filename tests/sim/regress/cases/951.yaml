@@ -4,7 +4,7 @@ number: 0
 title: Regression case 951
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 147, agents: 68, gateways: 3,
-       agent_calls_per_second: 4.964, phone_calls_per_second: 0.852, sip_phones: 59}
+       agent_calls_per_second: 4.964, phone_calls_per_second: 0.852, sip_phones: 59, reads: entry}
 seed: 951
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case 9512808
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 47, agents: 12, gateways: 3,
-       agent_calls_per_second: 1.000, phone_calls_per_second: 0.412, snapshot_every: 18}
+       agent_calls_per_second: 1.000, phone_calls_per_second: 0.412, snapshot_every: 18, reads: entry}
 seed: 9512808
 lookups: 4
 target: leader

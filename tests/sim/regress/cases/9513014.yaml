@@ -4,7 +4,7 @@ number: 0
 title: Regression case 9513014
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 2, fleets: 1, groups: 3, phones: 48, agents: 11, gateways: 2,
-       agent_calls_per_second: 0.977, phone_calls_per_second: 0.676, snapshot_every: 25}
+       agent_calls_per_second: 0.977, phone_calls_per_second: 0.676, snapshot_every: 25, reads: entry}
 seed: 9513014
 lookups: 4
 target: leader

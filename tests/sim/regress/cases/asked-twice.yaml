@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 2, fleets: 1, groups: 3, phones: 57, agents: 23, gateways: 4,
-       agent_calls_per_second: 0.407, phone_calls_per_second: 0.918, cti_clients: 3, snapshot_every: 22}
+       agent_calls_per_second: 0.407, phone_calls_per_second: 0.918, cti_clients: 3, snapshot_every: 22, reads: entry}
 seed: 1798969952
 lookups: 4
 target: leader

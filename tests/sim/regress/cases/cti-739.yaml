@@ -4,7 +4,7 @@ number: 0
 title: Regression case cti-739
 backends: [netns, sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 2, fleets: 2, groups: 1, phones: 49, agents: 13, gateways: 2,
-       agent_calls_per_second: 0.652, phone_calls_per_second: 0.288, cti_clients: 2, snapshot_every: 17}
+       agent_calls_per_second: 0.652, phone_calls_per_second: 0.288, cti_clients: 2, snapshot_every: 17, reads: entry}
 seed: 739
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case cti-stale-owner
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 2, fleets: 2, groups: 2, phones: 278, agents: 73, gateways: 3,
-       agent_calls_per_second: 0.727, phone_calls_per_second: 1.603, cti_clients: 1, snapshot_every: 77}
+       agent_calls_per_second: 0.727, phone_calls_per_second: 1.603, cti_clients: 1, snapshot_every: 77, reads: entry}
 seed: 35976654560064
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 2, controllers: 2, fleets: 1, groups: 2, phones: 22, agents: 11, gateways: 1,
-       agent_calls_per_second: 0.706, phone_calls_per_second: 0.450, islands: true, snapshot_every: 9}
+       agent_calls_per_second: 0.706, phone_calls_per_second: 0.450, islands: true, snapshot_every: 9, reads: entry}
 seed: 1030000140
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case islands-1367
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 2, fleets: 1, groups: 3, phones: 35, agents: 15, gateways: 1,
-       agent_calls_per_second: 0.606, phone_calls_per_second: 0.958, islands: true}
+       agent_calls_per_second: 0.606, phone_calls_per_second: 0.958, islands: true, reads: entry}
 seed: 1367
 lookups: 4
 target: leader

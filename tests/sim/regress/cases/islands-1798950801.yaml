@@ -5,7 +5,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 2, groups: 2, phones: 98, agents: 20, gateways: 3,
-       agent_calls_per_second: 1.543, phone_calls_per_second: 2.761, islands: true, snapshot_every: 84}
+       agent_calls_per_second: 1.543, phone_calls_per_second: 2.761, islands: true, snapshot_every: 84, reads: entry}
 seed: 1798950801
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case islands-3273
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 52, agents: 17, gateways: 3,
-       agent_calls_per_second: 0.571, phone_calls_per_second: 0.969, islands: true}
+       agent_calls_per_second: 0.571, phone_calls_per_second: 0.969, islands: true, reads: entry}
 seed: 3273
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case islands-3980
 backends: [netns, sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 57, agents: 11, gateways: 1,
-       agent_calls_per_second: 0.644, phone_calls_per_second: 0.834, islands: true, snapshot_every: 82}
+       agent_calls_per_second: 0.644, phone_calls_per_second: 0.834, islands: true, snapshot_every: 82, reads: entry}
 seed: 3980
 lookups: 1
 target: leader

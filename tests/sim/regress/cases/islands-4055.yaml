@@ -4,7 +4,7 @@ number: 0
 title: Regression case islands-4055
 backends: [netns, sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 54, agents: 12, gateways: 1,
-       agent_calls_per_second: 0.339, phone_calls_per_second: 0.904, islands: true, snapshot_every: 9}
+       agent_calls_per_second: 0.339, phone_calls_per_second: 0.904, islands: true, snapshot_every: 9, reads: entry}
 seed: 4055
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Phones leave sub1 and return while the replica of sub3 lags
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 90, agents: 30, gateways: 3,
-       agent_calls_per_second: 3, phone_calls_per_second: 3}
+       agent_calls_per_second: 3, phone_calls_per_second: 3, reads: entry}
 seed: 1
 lookups: 40
 target: leader

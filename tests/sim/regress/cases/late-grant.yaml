@@ -4,7 +4,7 @@ number: 0
 title: Regression case late-grant
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 18, agents: 9, gateways: 2,
-       agent_calls_per_second: 0.202, phone_calls_per_second: 0.100, cti_clients: 3, snapshot_every: 49}
+       agent_calls_per_second: 0.202, phone_calls_per_second: 0.100, cti_clients: 3, snapshot_every: 49, reads: entry}
 seed: 35976654560861
 lookups: 4
 target: leader

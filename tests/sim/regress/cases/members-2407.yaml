@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-2407
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 2, fleets: 1, groups: 3, phones: 28, agents: 10, gateways: 4,
-       agent_calls_per_second: 0.689, phone_calls_per_second: 0.371, snapshot_every: 31}
+       agent_calls_per_second: 0.689, phone_calls_per_second: 0.371, snapshot_every: 31, reads: entry}
 seed: 2407
 lookups: 4
 target: leader

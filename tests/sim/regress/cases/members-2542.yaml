@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-2542
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 34, agents: 5, gateways: 1,
-       agent_calls_per_second: 0.231, phone_calls_per_second: 0.822, snapshot_every: 50}
+       agent_calls_per_second: 0.231, phone_calls_per_second: 0.822, snapshot_every: 50, reads: entry}
 seed: 2542
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-295
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 1, fleets: 2, groups: 3, phones: 14, agents: 7, gateways: 4,
-       agent_calls_per_second: 0.239, phone_calls_per_second: 0.320}
+       agent_calls_per_second: 0.239, phone_calls_per_second: 0.320, reads: entry}
 seed: 295
 lookups: 4
 target: leader

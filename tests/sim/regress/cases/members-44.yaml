@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-44
 backends: [netns, sim]
 site: {profile: lab, nodes: 5, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 39, agents: 19, gateways: 2,
-       agent_calls_per_second: 1.511, phone_calls_per_second: 0.232, snapshot_every: 25}
+       agent_calls_per_second: 1.511, phone_calls_per_second: 0.232, snapshot_every: 25, reads: entry}
 seed: 44
 lookups: 4
 target: leader

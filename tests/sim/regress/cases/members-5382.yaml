@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-5382
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 3, phones: 147, agents: 24, gateways: 1,
-       agent_calls_per_second: 2.018, phone_calls_per_second: 1.520, snapshot_every: 91}
+       agent_calls_per_second: 2.018, phone_calls_per_second: 1.520, snapshot_every: 91, reads: entry}
 seed: 5382
 lookups: 4
 target: leader

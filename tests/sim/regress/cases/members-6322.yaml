@@ -4,7 +4,7 @@ number: 0
 title: Regression case members-6322
 backends: [netns, sim]
 site: {profile: lab, nodes: 4, pg_pairs: 1, controllers: 2, fleets: 1, groups: 2, phones: 47, agents: 15, gateways: 4,
-       agent_calls_per_second: 0.639, phone_calls_per_second: 0.387, snapshot_every: 17}
+       agent_calls_per_second: 0.639, phone_calls_per_second: 0.387, snapshot_every: 17, reads: entry}
 seed: 6322
 lookups: 4
 target: leader

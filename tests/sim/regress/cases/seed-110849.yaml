@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: srnd, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 279, agents: 51, gateways: 2,
-       agent_calls_per_second: 2.152, phone_calls_per_second: 4.425, snapshot_every: 30}
+       agent_calls_per_second: 2.152, phone_calls_per_second: 4.425, snapshot_every: 30, reads: entry}
 seed: 110849
 lookups: 1
 fickle_percent: 10

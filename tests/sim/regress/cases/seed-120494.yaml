@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 32, agents: 13, gateways: 4,
-       agent_calls_per_second: 1.101, phone_calls_per_second: 0.099, snapshot_every: 99}
+       agent_calls_per_second: 1.101, phone_calls_per_second: 0.099, snapshot_every: 99, reads: entry}
 seed: 120494
 lookups: 4
 fickle_percent: 10

@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 2, fleets: 2, groups: 2, phones: 47, agents: 2, gateways: 1,
-       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 68}
+       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, snapshot_every: 68, reads: entry}
 seed: 131251
 lookups: 4
 fickle_percent: 10

@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 2, controllers: 2, fleets: 1, groups: 2, phones: 95, agents: 34, gateways: 2,
-       agent_calls_per_second: 1.805, phone_calls_per_second: 0.645, snapshot_every: 8}
+       agent_calls_per_second: 1.805, phone_calls_per_second: 0.645, snapshot_every: 8, reads: entry}
 seed: 140010
 lookups: 4
 fickle_percent: 10

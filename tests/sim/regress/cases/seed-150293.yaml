@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: srnd, nodes: 4, pg_pairs: 2, controllers: 1, fleets: 1, groups: 1, phones: 39, agents: 17, gateways: 4,
-       agent_calls_per_second: 0.071, phone_calls_per_second: 0.002, snapshot_every: 62}
+       agent_calls_per_second: 0.071, phone_calls_per_second: 0.002, snapshot_every: 62, reads: entry}
 seed: 150293
 lookups: 1
 fickle_percent: 10

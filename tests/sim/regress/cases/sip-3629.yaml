@@ -4,7 +4,7 @@ number: 0
 title: Regression case sip-3629
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 2, controllers: 1, fleets: 2, groups: 2, phones: 18, agents: 9, gateways: 1,
-       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, sip_phones: 5}
+       agent_calls_per_second: 0.000, phone_calls_per_second: 0.000, sip_phones: 5, reads: entry}
 seed: 3629
 lookups: 4
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case sip-4246
 backends: [netns, sim]
 site: {profile: srnd, nodes: 3, pg_pairs: 2, controllers: 2, fleets: 1, groups: 1, phones: 58, agents: 3, gateways: 4,
-       agent_calls_per_second: 0.245, phone_calls_per_second: 1.337, sip_phones: 12}
+       agent_calls_per_second: 0.245, phone_calls_per_second: 1.337, sip_phones: 12, reads: entry}
 seed: 4246
 lookups: 1
 target: leader

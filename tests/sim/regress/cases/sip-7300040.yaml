@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [netns, sim]
 site: {profile: lab, nodes: 3, pg_pairs: 2, controllers: 1, fleets: 1, groups: 3, phones: 202, agents: 37, gateways: 2,
-       agent_calls_per_second: 2.736, phone_calls_per_second: 5.219, sip_phones: 99, snapshot_every: 87}
+       agent_calls_per_second: 2.736, phone_calls_per_second: 5.219, sip_phones: 99, snapshot_every: 87, reads: entry}
 seed: 7300040
 lookups: 4
 target: leader

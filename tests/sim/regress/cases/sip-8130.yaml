@@ -4,7 +4,7 @@ number: 0
 title: Random faults on a random site
 backends: [local, netns, sim]
 site: {profile: lab, nodes: 7, pg_pairs: 1, controllers: 2, fleets: 1, groups: 1, phones: 40, agents: 20, gateways: 1,
-       agent_calls_per_second: 2, phone_calls_per_second: 2, sip_phones: 16}
+       agent_calls_per_second: 2, phone_calls_per_second: 2, sip_phones: 16, reads: entry}
 seed: 8130
 lookups: 1
 target: leader

@@ -4,7 +4,7 @@ number: 0
 title: Regression case unsure-side
 backends: [netns, sim]
 site: {profile: lab, nodes: 6, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 30, agents: 8, gateways: 4,
-       agent_calls_per_second: 0.146, phone_calls_per_second: 0.158, cti_clients: 3, snapshot_every: 84}
+       agent_calls_per_second: 0.146, phone_calls_per_second: 0.158, cti_clients: 3, snapshot_every: 84, reads: entry}
 seed: 35976654561377
 lookups: 4
 target: leader

@@ -211,3 +211,45 @@ TEST_WITH(test_member_confirm__a_full_table_whose_rounds_were_lost_empties_again
     assert_int_equal(leader->reads_n, MEMBER_REQUESTS_MAX + 1);
     assert_int_equal(leader->read_reason, REASON_NONE);
 }
+
+/* Put the leader back to before, or forward to after, the first commit of its term. */
+static void set_serving(bool serving)
+{
+    struct replica *r = &leader->member->replica;
+    r->serving_term = serving ? replica_term(r) : 0;
+    member_poll(leader->member, cluster_now());
+}
+
+TEST_WITH(test_member_confirm__a_new_leader_holds_a_request_until_its_first_commit, NULL, end)
+{
+    begin(3);
+    set_serving(false);
+    begin_reads(follower, 1);
+    carry(MSG_READ_INDEX, leader);
+    assert_null(take(MSG_READ_INDEX_ANSWER, follower));
+    assert_null(take(MSG_READ_ROUND, other));
+
+    set_serving(true);
+    deliver(answer_of(other));
+    carry(MSG_READ_INDEX_ANSWER, follower);
+    assert_int_equal(follower->reads_n, 1);
+    assert_int_equal(follower->read_reason, REASON_NONE);
+}
+
+static bool follower_has_read(struct cluster *cluster)
+{
+    (void)cluster;
+    return follower->reads_n == 1;
+}
+
+TEST_WITH(test_member_confirm__a_read_goes_to_the_next_leader_without_a_timeout, NULL, end)
+{
+    begin(3);
+    begin_reads(follower, 1);
+    free(take(MSG_READ_INDEX, leader));
+    follower->member->read_retry_at = INSTANT_NEVER;
+
+    assert_int_equal(member_transfer(leader->member, other->id), ERR_OK);
+    assert_true(cluster_until(c, follower_has_read, PATIENCE_MS));
+    assert_int_equal(follower->read_reason, REASON_NONE);
+}

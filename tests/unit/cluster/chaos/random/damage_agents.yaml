@@ -4,7 +4,7 @@ number: 0
 title: Agents at SIP phones
 backends: [sim]
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 24, agents: 20, gateways: 2,
-       agent_calls_per_second: 2, phone_calls_per_second: 0, sip_phones: 20}
+       agent_calls_per_second: 2, phone_calls_per_second: 0, sip_phones: 20, reads: entry}
 target: leader
 triggers:
   - {name: crash, how: crash, text: for steps of your own that break}

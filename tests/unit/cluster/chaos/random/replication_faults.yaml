@@ -2,7 +2,7 @@
 name: replication-faults
 title: Slow links, lost phones, deposed leaders and installed snapshots
 site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 30, agents: 4, gateways: 1,
-       agent_calls_per_second: 0.5, phone_calls_per_second: 0.5, snapshot_every: 16}
+       agent_calls_per_second: 0.5, phone_calls_per_second: 0.5, snapshot_every: 16, reads: entry}
 writes: 10
 lookups: 1
 exact: true
