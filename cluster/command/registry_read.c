@@ -26,8 +26,8 @@ int registry_read_error(const struct view *s, struct proc_id node, enum err err,
                          "rehome status", "%s does not answer: %s", name, err_text(err));
 }
 
-/* A node starts from its snapshot, or from the first entry, which only lists the members. It applies
- * the rest of its log when a leader says that it is committed. */
+/* A node starts from its snapshot, or from the first entry, which only lists the members. It
+ * applies the rest of its log when a leader says that it is committed. */
 static bool has_applied_nothing(const struct msg_op_node_status *n)
 {
     const bool waits_for_leader = n->last > n->applied && !proc_id_some(n->leader);

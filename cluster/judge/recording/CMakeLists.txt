@@ -35,6 +35,7 @@ rehome_library(recording
         run_settings.c
         run_tables.c
         runfile.c
+        runfile_topology.c
         save.c
         sip_capture.c
         sip_pcap.c

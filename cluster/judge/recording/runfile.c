@@ -19,9 +19,6 @@
 #define DEPTH_MAX   5
 #define PATH_LEN    4096
 #define CHUNK_BYTES (1u << 20)
-#define TOPOLOGY    "topology"
-#define READS       "reads"
-#define TEXT_MAX    (1u << 20) /* of a topology file */
 #define PROMISES    "promises"
 #define STEPS       "steps"
 #define ERRORS      "errors"
@@ -719,52 +716,6 @@ int64_t runfile_meta_number(struct runfile *r, const char *key, int64_t none)
 {
     char text[RUNFILE_META_LEN];
     return runfile_meta(r, key, text)[0] != '\0' ? strtoll(text, NULL, 10) : none;
-}
-
-enum err runfile_topology_keep(struct runfile *r, const char *path)
-{
-    char *kept = runfile_topology(r);
-    if (kept != NULL) {
-        free(kept);
-        return ERR_OK;
-    }
-
-    const bool by_index = r->topology->raft.reads == TOPOLOGY_READS_INDEX;
-    TRY(runfile_meta_set(r, READS, by_index ? "index" : "entry"));
-
-    FILE *f = fopen(path, "re");
-    if (f == NULL) {
-        return ERR_IO;
-    }
-
-    enum err err = ERR_IO;
-    char *text = memory_new(1, TEXT_MAX + 1);
-    if (fread(text, 1, TEXT_MAX, f) > 0 && !ferror(f)) {
-        err = runfile_meta_set(r, TOPOLOGY, text);
-    }
-
-    free(text);
-    fclose(f);
-    return err;
-}
-
-char *runfile_topology(struct runfile *r)
-{
-    return runfile_meta_copy(r, TOPOLOGY);
-}
-
-enum topology_reads runfile_reads(struct runfile *r)
-{
-    char way[RUNFILE_META_LEN];
-    if (runfile_meta(r, READS, way)[0] != '\0') {
-        return strcmp(way, "index") == 0 ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
-    }
-
-    /* A stored topology has one layout, whatever that of the user's file was. */
-    char *text = runfile_topology(r);
-    const bool by_index = text != NULL && strstr(text, "\n  reads: index\n") != NULL;
-    free(text);
-    return by_index ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
 }
 
 bool runfile_promises(struct runfile *r, struct promise ret_promises[PROMISES_MAX], size_t *ret_n)

@@ -7,7 +7,8 @@
  *   table sip      the lines of every sip.jsonl at the end, if the site has SIP devices
  *   table source   how far each file was read
  *   table meta     key, value: scenario, seed, topology (the text of the effective
- *                  file), reads, promises (a JSON list), from_us, until_us, trimmed (trimmed.h)
+ *                  file), default_reads, promises (a JSON list), from_us, until_us, trimmed
+ *                  (trimmed.h)
  *
  * Lines and the place up to which they were read go into one transaction, so a reader that dies
  * resumes where it stopped. The last line of a file may be torn: it is read when it is whole. */
@@ -103,7 +104,7 @@ MUST_CHECK enum err runfile_topology_keep(struct runfile *runfile, const char *p
 char *runfile_topology(struct runfile *runfile);
 /* How the run confirmed its reads. The text of its topology may not say: where that names no way,
  * a run before 2.0.0 used an entry. */
-enum topology_reads runfile_reads(struct runfile *runfile);
+enum topology_reads runfile_topology_reads(struct runfile *runfile);
 /* Read the promises of the run's scenario. false: the release that recorded it did not store
  * them. */
 bool runfile_promises(struct runfile *runfile, struct promise ret_promises[PROMISES_MAX],

@@ -125,7 +125,7 @@ static int read_topology(struct recorded_run *p)
         err = topology_file_load(path, stderr, &p->topology);
     }
 
-    p->topology.raft.reads = runfile_reads(p->file);
+    p->topology.raft.reads = runfile_topology_reads(p->file);
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 

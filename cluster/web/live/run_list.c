@@ -106,7 +106,7 @@ static enum err open_run(const char *path, struct run_list_run *run)
         return err;
     }
 
-    run->topology.raft.reads = runfile_reads(config.file);
+    run->topology.raft.reads = runfile_topology_reads(config.file);
     load_limits(config.file, &config.from_us, &until_us);
     config.from_us = playback_query(config.file, "SELECT min(at_us) FROM event WHERE at_us >= ?1",
                                     config.from_us);

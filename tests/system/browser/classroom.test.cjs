@@ -84,6 +84,7 @@ test("a user writes, and reads the old value at a server that is cut off, and th
     const row = (tone, hasText) => page.locator(`.requests .${tone}`, { hasText }).waitFor();
 
     await on(leader, "Write");
+    await stepUntil("event", `${leader} answers a write`);
     await on(cutOff, "Linearizable read");
     await stepUntil("event", `${cutOff} answers a linearizable read`);
     await on(cutOff, "Isolate");

@@ -316,6 +316,7 @@ TEST(test_runfile__the_topology_is_kept_with_the_run)
     char *text = runfile_topology(run);
     assert_string_equal(text, "name: first\n");
     free(text);
+    assert_int_equal(runfile_topology_reads(run), TOPOLOGY_READS_INDEX);
 
     tear_down();
 }
@@ -323,13 +324,13 @@ TEST(test_runfile__the_topology_is_kept_with_the_run)
 TEST(test_runfile__a_run_before_2_0_read_by_an_entry_unless_its_topology_says_otherwise)
 {
     set_up();
-    assert_int_equal(runfile_reads(run), TOPOLOGY_READS_ENTRY);
+    assert_int_equal(runfile_topology_reads(run), TOPOLOGY_READS_ENTRY);
 
     assert_int_equal(runfile_meta_set(run, "topology", "raft:\n  voters: 3\n"), ERR_OK);
-    assert_int_equal(runfile_reads(run), TOPOLOGY_READS_ENTRY);
+    assert_int_equal(runfile_topology_reads(run), TOPOLOGY_READS_ENTRY);
 
     assert_int_equal(runfile_meta_set(run, "topology", "raft:\n  reads: index\n"), ERR_OK);
-    assert_int_equal(runfile_reads(run), TOPOLOGY_READS_INDEX);
+    assert_int_equal(runfile_topology_reads(run), TOPOLOGY_READS_INDEX);
 
     tear_down();
 }
