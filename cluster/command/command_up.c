@@ -349,6 +349,7 @@ int command_down(const struct options *o, struct view *s)
     bool damaged = load_code == OUTCOME_DATA || load_code == OUTCOME_CONFIG;
     if (!damaged) {
         outcome_need(load_code);
+        outcome_need(cluster_down_check(c, destroy)); /* a refusal must not end the run */
     }
 
     bool ran = workdir_running(&c->workdir, c->name);

@@ -111,7 +111,7 @@ lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect t
     lose_ssh sub1
     rehome status --json | jq_true '.healthy and (.unreached | map(.name) == ["sub1"]) and (.unreached[0].why | contains("refused"))'
     run -69 rehome kill sub1
-    [[ "$output" == *"sub1 is not reached by ssh"*"still running"* ]]
+    [[ "$output" == *"sub1 is not reached by ssh"*"may still be running"* ]]
     run -69 rehome down --destroy
     runs sub1
     run ! runs sub2
@@ -131,14 +131,53 @@ lanes_on() { there "$1" tc filter show dev visible egress | grep -oP 'Redirect t
     [[ "$output" == *"sub2 is not reached by ssh ("*"nothing was stopped there"* && "$output" != *"verdict: fail"* ]]
 }
 
-@test "a down that reaches no machine reports no outage" {
-    there op nft 'add table inet vpn; add chain inet vpn c { type filter hook output priority 0; }; add rule inet vpn c meta l4proto tcp reject'
-    run -69 rehome status
-    [[ "$output" == *"are not reached by ssh"* ]]
+# refuses_blindly: no command takes the machines for off, or changes the cluster's folder.
+refuses_blindly() {
+    local folder=$REHOME_HOME/clusters/machines before
+    kept() { (cd "$folder" && ls --ignore "page.*" && sha256sum cluster.json keys/*); }
+    before=$(kept)
 
-    run -3 rehome down --verdict
-    [[ "$output" == *"verdict: inconclusive. No machine was reached"* && "$output" != *outage* && "$output" != *killed* ]]
+    run -69 rehome down --destroy
+    [[ "$output" == *"No machine answers"*"rm -r $folder"* && "$output" != *verdict* ]]
+    run -69 rehome down --verdict
+    run -69 rehome check
+    diff <(echo "$before") <(kept)
+}
+
+@test "a down that reaches no machine fails and changes nothing, and works when the route is back" {
+    route() { there op ip addr "$1" 192.168.121.254/24 dev ssh && there op ip addr "$1" 192.168.56.254/24 dev visible; }
+
+    there op nft 'add table inet vpn; add chain inet vpn c { type filter hook output priority 0; }; add rule inet vpn c meta l4proto tcp reject'
+    refuses_blindly
     there op nft delete table inet vpn
+
+    route del
+    refuses_blindly
+    route add
+
+    # The run has gone on.
+    rehome kill sub2 --no-wait && rehome start sub2 && rehome wait healthy --timeout 90s
+    run -0 rehome down
+    [[ "$output" == *"sub2 was killed"* && "$output" != *"verdict: fail"* ]]
+
+    route del
+    run -69 rehome down --destroy
+    route add
+    rehome down --destroy
+    [ ! -e "$MACHINES/disk/sub1/var/lib/rehome/sub1" ]
+}
+
+@test "a machine to which we have no route is not taken for off, although the others answer" {
+    there op ip rule add to 192.168.121.3 unreachable
+    there op ip rule add to 192.168.56.3 unreachable
+    run -69 rehome kill sub2
+    run -69 rehome down --destroy --no-report
+    [[ "$output" == *"sub2 is not reached by ssh"*"may still be running"* ]]
+
+    there op ip rule del to 192.168.121.3
+    there op ip rule del to 192.168.56.3
+    rehome down --destroy --no-report
+    [ ! -e "$MACHINES/disk/sub2/var/lib/rehome/sub2" ]
 }
 
 # The order of the events shows it, whatever the load: ssh takes 15 s or more to give the machine up.

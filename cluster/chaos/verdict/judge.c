@@ -157,6 +157,9 @@ static int fetch_records(const struct cluster *c)
     TRY(backend_fetch(c, true));
 
     /* Without its events, a fleet would seem to have died, and all its phones with it. */
+    if (workdir_running(&c->workdir, c->name)) {
+        TRY(proc_remote_check_route(c, "judge the run"));
+    }
     TRY(proc_remote_check_reached(c, design_kind(&c->topology, PROC_FLEET), "judge the run"));
 
     disk_loss_mark_old_records(c);
@@ -302,7 +305,7 @@ static int load_kept_topology(const char *path, struct topology *ret)
 
     char *text = runfile_topology(file);
     err = text != NULL ? topology_file_parse(path, text, NULL, ret) : ERR_CORRUPT;
-    ret->raft.reads = runfile_reads(file);
+    ret->raft.reads = runfile_topology_reads(file);
     free(text);
     runfile_free(&file);
     if (err != ERR_OK) {
@@ -334,7 +337,7 @@ static int load_topology(const char *run_folder, struct topology *ret)
     /* The callers open the run file next, and say what is wrong with it. */
     struct runfile *file = NULL;
     if (runfile_open_read_only(run, &file) == ERR_OK) {
-        ret->raft.reads = runfile_reads(file);
+        ret->raft.reads = runfile_topology_reads(file);
         runfile_free(&file);
     }
     return OUTCOME_DONE;

@@ -4,6 +4,7 @@
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/knock.h"
 #include "cluster/lab/host/slowdown.h"
+#include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/plural.h"
@@ -11,6 +12,7 @@
 #include "node/runtime/spine.h"
 #include "proto/msg.h"
 
+#include <errno.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -118,8 +120,16 @@ static bool was_started(const struct cluster *c, const char *name)
     return access(path, F_OK) == 0;
 }
 
+/* These errors of a connection come from our own computer or a router, and say nothing about the
+ * machine. */
+static bool is_without_route(int error)
+{
+    return error == ENETUNREACH || error == ENETDOWN || error == EADDRNOTAVAIL || error == EPERM ||
+           error == EACCES;
+}
+
 /* A machine that ssh does not reach may be off, or may only have lost ssh. So its processes are
- * asked themselves, at the one port that all kinds have. */
+ * asked themselves, at the one port that all kinds have. One that cannot be asked may still run. */
 static void knock_at_unreached(const struct cluster *c)
 {
     const uint64_t procs = proc_remote_unreached(c);
@@ -142,7 +152,8 @@ static void knock_at_unreached(const struct cluster *c)
     int errors[PROCS_MAX + 1] = {0};
     knock(c, started, TAP_PORT, timeout_ms, errors);
     PROC_SET_EACH (id, procs) {
-        const bool runs = proc_set_has(started, id) && errors[id.v] == 0;
+        const bool runs =
+            proc_set_has(started, id) && (errors[id.v] == 0 || is_without_route(errors[id.v]));
         cache.states[id.v] = runs ? PROC_STATE_ALIVE : PROC_STATE_DEAD;
         cache.pids[id.v] = (struct proc_pid){0};
     }
@@ -259,9 +270,33 @@ int proc_remote_check_reached(const struct cluster *c, uint64_t procs, const cha
     }
 
     char text[PROC_REMOTE_TEXT_LEN];
-    return outcome_error(
-        OUTCOME_UNREACHABLE, "restore ssh, or switch that machine off; then repeat the command",
-        "cannot %s: %s, but still running", what, proc_remote_unreached_text(c, procs, text));
+    return outcome_error(OUTCOME_UNREACHABLE,
+                         "restore ssh, or switch that machine off; then repeat the command",
+                         "cannot %s: %s, and may still be running", what,
+                         proc_remote_unreached_text(c, procs, text));
+}
+
+/* Machines that are all off look like those behind a VPN that has dropped. A machine that refuses
+ * our login shows at least that the route works. */
+int proc_remote_check_route(const struct cluster *c, const char *what)
+{
+    if (!proc_remote_reaches_none(c)) {
+        return OUTCOME_DONE;
+    }
+    PROC_SET_EACH (id, proc_remote_unreached(c)) {
+        if (machines_refuses(c, id)) {
+            return OUTCOME_DONE;
+        }
+    }
+
+    char text[PROC_REMOTE_TEXT_LEN];
+    char next[ADVICE_MAX] = "restore the route or switch the machines on, and repeat the command. "
+                            "If they are gone for good: rm -r";
+    (void)advice_add(next, sizeof next, c->folder);
+    return outcome_error(OUTCOME_UNREACHABLE, next,
+                         "cannot %s: %s. No machine answers, so they may all be running. Nothing "
+                         "was changed",
+                         what, proc_remote_unreached_text(c, proc_remote_unreached(c), text));
 }
 
 uint64_t proc_remote_rebooted(const struct cluster *c)

@@ -109,10 +109,38 @@ static void name_unreached(const struct cluster *c)
     }
 }
 
+/* Whether any process has this file in its folder. */
+static bool any_has(const struct cluster *c, const char *file)
+{
+    bool found = false;
+    struct workdir_names procs = workdir_procs(c);
+    for (uint32_t i = 0; i < procs.n && !found; i++) {
+        char path[WORKDIR_PATH_MAX];
+        workdir_proc_path(c, procs.at[i], file, path, sizeof path);
+        found = access(path, F_OK) == 0;
+    }
+
+    free(procs.at);
+    return found;
+}
+
+int cluster_down_check(const struct cluster *c, bool destroy)
+{
+    /* Without our keys, nobody could stop what runs on the machines, or remove what they store. An
+     * `up` that has started no process has left neither. */
+    if (any_has(c, "pid")) {
+        TRY(proc_remote_check_route(c, "stop the cluster"));
+    } else if (destroy && any_has(c, ".")) {
+        TRY(proc_remote_check_route(c, "destroy the cluster"));
+    }
+
+    /* Phones that went on without their servers would record an outage that we have caused. */
+    return proc_remote_check_reached(c, design_kind(&c->topology, PROC_FLEET), "stop the cluster");
+}
+
 static int take_down(const struct cluster *c, bool destroy)
 {
-    /* Phones that went on without their servers would record an outage that we have caused. */
-    TRY(proc_remote_check_reached(c, design_kind(&c->topology, PROC_FLEET), "stop the cluster"));
+    TRY(cluster_down_check(c, destroy));
 
     disk_loss_restore_events(c); /* a process is found by its folder */
     struct workdir_names procs = workdir_procs(c);
