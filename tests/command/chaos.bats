@@ -162,7 +162,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     cases odd.xml '*/testcase/error'
 }
 
-@test "a campaign marks results of earlier runs, and without --report starts again for a new build" {
+@test "a campaign marks results of earlier runs, and plays its seeds again for a new build" {
     run -0 "$REHOME" "${virtual[@]}" --seeds 1
     [[ "${lines[-1]}" != *earlier* ]]
     run -0 "$REHOME" "${virtual[@]}" --seeds 1..2
@@ -175,8 +175,20 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     export REHOME_BIN=$PWD/bin
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1 --json
     is '.played == 1 and .other_build == 0'
-    run -0 "$REHOME" "${virtual[@]}" --seeds 1..2 --report mine
-    [[ "${lines[-1]}" == *"; 1 played earlier, 1 of them not on this build and cluster" ]]
+    run -0 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1..2 --report mine --json
+    is '.played == 2 and .passed == 2'
+}
+
+@test "the verdicts of another build neither pass nor fail a campaign" {
+    "$REHOME" "${virtual[@]}" --seeds 1..2 --report mine --quiet
+    sed -i 's/"build": ".*"/"build": "0123456789abcdef"/' mine/seed-?.json
+    sed -i 's/"verdict": "pass"/"verdict": "fail"/' mine/seed-1.json
+    mkdir mine/seed-1
+    echo failed >mine/seed-1/report.html
+
+    run -75 --separate-stderr "$REHOME" "${virtual[@]}" --seeds 1..2 --report mine --stop-after 1ms --json
+    is '.done == 1 and .passed == 1'
+    [ ! -e mine/seed-1 ]
 }
 
 @test "a stopped campaign resumes, keeps only the failed runs, and refuses the folder of another campaign" {
@@ -198,7 +210,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     cp -r "$BATS_TEST_DIRNAME/../system/chaos/stopped" .
     run -0 --separate-stderr "$REHOME" "${virtual[@]}" --faults crash,hang --seeds 1..2 --report stopped --json
     is '.passed == 2 and .faults == 4'
-    [ "$stderr" = "seed 2: pass" ]
+    [ "$stderr" = $'seed 1: pass\nseed 2: pass' ] # that format names no build
 }
 
 @test "a list of faults shrinks to the one that a planted bug needs" {

@@ -346,10 +346,9 @@ reads_results() { # RELEASE
     [[ "$stored" == *controller_without_partner* ]]
     [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
 
-    sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
-    run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
-    [ "$(jq .passed <<<"$output")" = 2 ]
-    sha256sum --check "$BATS_TEST_TMPDIR/sums"
+    # The campaign goes on in its folder. Another build has played its seeds, so it begins with the first.
+    run -75 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --stop-after 1ms --json
+    jq_true '.played == 1 and .passed == 1' <<<"$output"
 }
 
 @test "the campaign and the impact result of the last release are read" {

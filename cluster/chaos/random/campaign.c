@@ -113,9 +113,14 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
     outcome_progress("seed %" PRIu64 ": %s", seed,
                      json_string_value(json_object_get(*ret_verdict, "verdict")));
 
+    /* Another build may have failed this seed, and its report would pass for ours. */
+    snprintf(path, sizeof path, "%s/seed-%" PRIu64, c->folder, seed);
+    if (code == OUTCOME_DONE) {
+        workdir_remove(path);
+    }
+
     if (judge_outcome(*ret_verdict) != OUTCOME_DONE) {
         snprintf(kept, PATH_MAX, "%s", run);
-        snprintf(path, sizeof path, "%s/seed-%" PRIu64, c->folder, seed);
         TRY(code);
         return scenario_run_copy(run, path, *ret_verdict);
     }
@@ -127,6 +132,18 @@ static int play_one(const struct campaign *c, uint64_t seed, char kept[PATH_MAX]
         run_folder_point(c->workdir, kept);
     }
     return code;
+}
+
+/* The stored verdict of a seed, or NULL. That of another build says nothing about this one. */
+static json_t *load_verdict(const struct campaign *c, const char *path)
+{
+    json_t *verdict = json_load_file(path, 0, NULL);
+    const char *build = json_string_value(json_object_get(verdict, "build"));
+    if (build == NULL || strcmp(build, c->build) != 0) {
+        json_decref(verdict);
+        return NULL;
+    }
+    return verdict;
 }
 
 static int play_all(struct campaign *c, json_t *verdicts)
@@ -145,7 +162,7 @@ static int play_all(struct campaign *c, json_t *verdicts)
         snprintf(path, sizeof path, "%s/seed-%" PRIu64 ".json", c->folder, seed);
         TRY(workdir_check_file(path));
 
-        json_t *verdict = json_load_file(path, 0, NULL);
+        json_t *verdict = load_verdict(c, path);
         if (verdict == NULL && go_on) {
             code = play_one(c, seed, kept, &verdict);
             if (verdict != NULL) {

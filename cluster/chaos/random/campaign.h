@@ -2,7 +2,7 @@
  * stopped.
  *
  *     campaign.json     what is played, and the cluster of the running command; campaign.lock
- *     seed-N.json       the verdict of a seed that is done
+ *     seed-N.json       the verdict of a seed; it is done if this build has played it
  *     seed-N/           a copy of the run of one that did not pass
  *
  * The recorded run of a seed that passed is removed: a night of them would fill a disk. */

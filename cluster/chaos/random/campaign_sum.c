@@ -151,9 +151,6 @@ static void print(const struct campaign *c, const json_t *sum)
     if (earlier > 0) {
         printf("; %lld played earlier", earlier);
     }
-    if (number(sum, "other_build") > 0) {
-        printf(", %lld of them not on this build and cluster", number(sum, "other_build"));
-    }
     putchar('\n');
 }
 
@@ -176,13 +173,10 @@ int campaign_sum_print(const struct campaign *c, const json_t *verdicts, bool js
     const size_t done = json_array_size(verdicts);
     json_t *failures = json_array();
     size_t faults = 0;
-    size_t other_build = 0;
     int code = done < c->n ? OUTCOME_TIMEOUT : OUTCOME_DONE;
 
     for (size_t i = 0; i < done; i++) {
         const json_t *verdict = json_array_get(verdicts, i);
-        const char *build = json_string_value(json_object_get(verdict, "build"));
-        other_build += build == NULL || strcmp(build, c->build) != 0;
         faults += json_array_size(json_object_get(verdict, "faults"));
         if (judge_outcome(verdict) != OUTCOME_DONE) {
             json_array_append_new(failures, failure_json(verdict));
@@ -199,7 +193,7 @@ int campaign_sum_print(const struct campaign *c, const json_t *verdicts, bool js
                   "passed", (json_int_t)(done - json_array_size(failures)), "faults",
                   (json_int_t)faults, "kinds", kinds_json(verdicts), "failures", failures);
     json_object_set_new(sum, "played", json_integer((json_int_t)c->played));
-    json_object_set_new(sum, "other_build", json_integer((json_int_t)other_build));
+    json_object_set_new(sum, "other_build", json_integer(0)); /* scripts may still ask */
 
     if (json) {
         table_json(sum);

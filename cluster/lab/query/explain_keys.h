@@ -44,7 +44,7 @@
     X("passed", "the checks of a run, or the seeds of a campaign, that passed")               \
     X("counted", "the checks that passed, failed, or made the run inconclusive")              \
     X("played", "of a campaign: the seeds that this command played")                          \
-    X("other_build", "of a campaign: the seeds that another build played")                    \
+    X("other_build", "of impact: another build made it; of a campaign: always 0")             \
     X("hlc", "of an event: its hybrid logical clock")                                         \
     X("seq", "of an event: its number within one life of its process")                        \
     X("value", "of an event: its first number; ask for the kind of the event")                \
