@@ -468,3 +468,24 @@ exports() {
     vagrant destroy -f abcdef12
     [ -e "$other/destroyed" ]
 }
+
+@test "the reports are served only at the address that rehome prints, which has a private token" {
+    export HOME=$BATS_TEST_TMPDIR
+    ask() { printf 'GET %s HTTP/1.0\r\n\r\n' "$1" | sh "$here/reports"; }
+    echo pgb | tee "$here/machine" >"$here/desk"
+    echo reports_published=127.0.0.1:7380 >"$here/settings"
+    # shellcheck disable=SC2016 # for that program
+    program real 'mkdir -p ~/.local/state/rehome/runs/2001 && cd ~/.local/state/rehome/runs && echo calls >2001/report.html && ln -sfn 2001 latest'
+    [[ "$(ask //)" == "HTTP/1.0 403"* ]]
+
+    sed "s|/srv/rehome|$here|; s|/usr/bin/rehome|real|" deploy/vagrant/machine/rehome >"$here/rehome"
+    run -0 sh "$here/rehome" report
+    path=${output##*:7380}
+    [[ "$path" =~ ^/[0-9a-f]{32}/$ ]]
+    [ "$(stat -c %a ~/.local/state/rehome-reports.token)" = 600 ]
+
+    [[ "$(ask "$path")" == *'href="./2001"'* && "$(ask "${path}2001")" == *calls ]]
+    for wrong in / /2001 "/0${path#/}2001" "${path}../runs/2001"; do
+        [[ "$(ask "$wrong")" == "HTTP/1.0 40"[34]* ]]
+    done
+}

@@ -343,29 +343,6 @@ static int remember_vagrant(const struct cluster *c, const struct backend_place 
     return machines_remember(c, &full);
 }
 
-/* `vagrant up` starts a cluster on the machines themselves. Take that one down before deploying. */
-static int make_vagrant(const struct cluster *c)
-{
-    struct machines_layout l;
-    struct shell_output output = {.code = -1};
-    (void)machines_layout(c, &l);
-    struct machines_job job =
-        machines_job((struct proc_id){1},
-                     "[ ! -x /usr/local/bin/rehome ] || [ ! -e '%s/cluster' ] ||"
-                     " [ \"$(cat '%s/cluster')\" = '%s' ] ||"
-                     " ! /usr/local/bin/rehome down --destroy >/dev/null 2>&1 || echo down",
-                     l.etc, l.etc, l.owner);
-
-    int code = machines_do(c, job, MACHINES_COMMAND_MS, "ask for room", &output);
-    if (code == OUTCOME_DONE && output.n > 0) {
-        outcome_progress("the cluster that the machines had started themselves is taken down");
-    }
-    shell_output_free(&output);
-
-    TRY(code);
-    return make(c);
-}
-
 #define MACHINES                                                                         \
     .permitted = permitted, .away = true, .visit = visit_nothing, .procs = &proc_remote, \
     .plug = plug, .plugged = plugged, .power = power, .can_power = can_power,            \
@@ -382,6 +359,6 @@ const struct backend backend_vagrant = {.word = "vagrant",
                                         .topology = topology_of_vagrant,
                                         .reserve = reserve,
                                         .remember = remember_vagrant,
-                                        .make = make_vagrant,
+                                        .make = make,
                                         .remove = remove_nothing,
                                         MACHINES};
