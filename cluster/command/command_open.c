@@ -8,12 +8,14 @@
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/study/classroom/classroom.h"
+#include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "cluster/web/live/access.h"
 #include "cluster/web/live/live.h"
 #include "cluster/web/live/run_list.h"
+#include "cluster/web/page/page.h"
 #include "node/base/design.h"
 
 #include <ctype.h>
@@ -24,6 +26,7 @@
 #include <unistd.h>
 
 #define LIFE_CHECK_US 1000000
+#define REDIRECT_FILE "open.html"
 
 static struct address_options wish;
 static bool print, as_daemon, simulated;
@@ -73,12 +76,38 @@ const struct options_spec command_open_spec = {
     .args_max = 1,
     .check = check_options};
 
-static bool start_browser(char *url)
+/* Write a page that only this user can read, and that leads on to `url`. */
+static enum err write_redirect(const char *path, const char *url)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&text, &length);
+    fputs("<!doctype html><title>rehome</title><meta http-equiv=refresh content=\"0;url=", out);
+    page_text(out, url);
+    fputs("\">\n", out);
+    memory_text_end(out);
+
+    const enum err err = workdir_write(path, text, length);
+    free(text);
+    return err;
+}
+
+/* Every user of the machine can read the arguments of a process, and `url` has the token. So the
+ * browser gets a file. */
+static bool start_browser(const struct settings *s, const char *url)
 {
     char desktop[] = "xdg-open";
     char *chosen = getenv("BROWSER");
     const bool named = chosen != NULL && chosen[0] != '\0';
-    char *const argv[] = {named ? chosen : desktop, url, NULL};
+    if (!named && getenv("DISPLAY") == NULL && getenv("WAYLAND_DISPLAY") == NULL) {
+        return false;
+    }
+
+    char path[sizeof s->workdir + sizeof REDIRECT_FILE];
+    snprintf(path, sizeof path, "%s/" REDIRECT_FILE, s->workdir);
+    if (write_redirect(path, url) != ERR_OK) {
+        return false;
+    }
 
     posix_spawn_file_actions_t files;
     pid_t pid = 0;
@@ -87,9 +116,8 @@ static bool start_browser(char *url)
         posix_spawn_file_actions_addopen(&files, fd, "/dev/null", O_RDWR, 0);
     }
 
-    const bool started =
-        (named || getenv("DISPLAY") != NULL || getenv("WAYLAND_DISPLAY") != NULL) &&
-        posix_spawnp(&pid, argv[0], &files, NULL, argv, environ) == 0;
+    char *const argv[] = {named ? chosen : desktop, path, NULL};
+    const bool started = posix_spawnp(&pid, argv[0], &files, NULL, argv, environ) == 0;
     posix_spawn_file_actions_destroy(&files);
     return started;
 }
@@ -122,11 +150,19 @@ static void show(const struct options *o, const struct settings *s)
 
     fflush(stdout);
     address_warn(s);
-    if (print || o->json || start_browser(url) || o->quiet) {
+    if (print || o->json) {
         return;
     }
 
-    if (!settings_is_loopback(s)) {
+    const bool started = start_browser(s, url);
+    if (o->quiet) {
+        return;
+    }
+
+    if (started) {
+        /* A browser in a sandbox, such as a snap, may not read the file. */
+        outcome_progress("If your browser does not show the page, open this address in it.");
+    } else if (!settings_is_loopback(s)) {
         outcome_progress("No browser can be started here; open this address in yours.");
     } else {
         outcome_progress("No browser can be started here; open this address in yours. From another "

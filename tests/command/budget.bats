@@ -20,7 +20,7 @@ teardown() {
 
 up() { page=$("$REHOME" up --topology small --listen 0 --json --quiet "$@" | jq -r .page); }
 disk() { "$REHOME" status --json | jq_true ".disk | $1"; }
-frame() { curl --noproxy '*' -sf -m 30 "${page%/#*}/api/v1/frame?${2:-}" | jq_true "$1"; }
+frame() { curl --noproxy '*' -sf -m 30 -H "Authorization: Bearer ${page#*token=}" "${page%/#*}/api/v1/frame?${2:-}" | jq_true "$1"; }
 trims() { head -1 "$procs/trimmed.jsonl" | jq_true ".trims >= $1"; }
 # A SIP log counts, and is never trimmed, so it brings the cluster near its budget at once.
 ballast() { head -c "$1" /dev/urandom >"$procs/pub/sip.jsonl"; }

@@ -29,9 +29,9 @@ serve() {
 }
 
 # answers STATUS PATH [OPTION OF CURL...]
-answers() { [ "$(curl --noproxy '*' -s -m 60 -o "$body" -w '%{http_code}' "${@:3}" "$base/api/v1/$2")" = "$1" ] || { cat "$body"; return 1; }; }
+answers() { [ "$(curl --noproxy '*' -s -m 60 -o "$body" -w '%{http_code}' -H "$bearer" "${@:3}" "$base/api/v1/$2")" = "$1" ] || { cat "$body"; return 1; }; }
 # orders STATUS ORDER BODY
-orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
+orders() { answers "$1" "sim/$2" -d "$3"; }
 
 # bats test_tags=computes
 @test "every lesson plays to its end with one digest in both builds, and only the planted bug fails a check" {
@@ -140,8 +140,8 @@ orders() { answers "$1" "sim/$2" -H "$bearer" -d "$3"; }
     serve --sim
     answers 200 frame
     now=$(jq .at_us "$body")
-    answers 401 sim/run -d '{"to": "message"}'
-    answers 404 commands -H "$bearer" -d '["kill", "sub1", "--how", "crash", "--no-wait"]'
+    bearer='Authorization: none' answers 401 sim/run -d '{"to": "message"}'
+    answers 404 commands -d '["kill", "sub1", "--how", "crash", "--no-wait"]'
 
     refused() { orders 400 "$1" "$2" && jq_true ".error | contains(\"$3\")" "$body"; }
     refused run '{' "give until_us"

@@ -21,7 +21,7 @@ use() { base=${1%/#*} bearer="Authorization: Bearer ${1#*token=}"; }
 up() { use "$("$REHOME" up --topology small --listen 0 --json --quiet "$@" | jq -r .page)"; }
 # answers STATUS PATH [OPTION OF CURL...]
 answers() { [ "$(curl --noproxy '*' -s -m 30 -o "$body" -w '%{http_code}' "${@:3}" "$base/$2")" = "$1" ] || { cat "$body"; return 1; }; }
-frame() { answers 200 "api/v1/frame?${2:-}" && jq_true "$1" "$body"; }
+frame() { answers 200 "api/v1/frame?${2:-}" -H "$bearer" && jq_true "$1" "$body"; }
 kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
 
 @test "the page can break a server that has a full host name" {
@@ -41,7 +41,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     answers 401 api/v1/commands -d "$kill_sub1" -H "${bearer%?}x"
     answers 403 api/v1/commands -d "$kill_sub1" -H "$bearer" -H "Origin: http://other.example"
     answers 403 api/v1/frame -H "Sec-Fetch-Site: cross-site"
-    answers 401 api/v1/frame -H "Host: rebound.example"
+    answers 401 metrics -H "Host: rebound.example"
     answers 405 api/v1/commands -H "$bearer"
     for words in '["down"]' '["start", "--help", "--no-wait"]' '["scenario", "run", "../a.yaml", "--here"]' '["heal", "--no-wait", 1]' '{'; do
         answers 400 api/v1/commands -d "$words" -H "$bearer"
@@ -49,14 +49,45 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     answers 400 api/v1/commands -d '["kill", "sub1"]' -H "$bearer"
     grep -F 'kill WORD --how WORD --no-wait' "$body"
     answers 413 api/v1/commands -d "$(printf '%3000s' x)" -H "$bearer"
-    answers 404 'api/v1/frame?run=../clusters/small/proc/recorder'
-    answers 400 'api/v1/frame?at_us=-1'
+    answers 404 'api/v1/frame?run=../clusters/small/proc/recorder' -H "$bearer"
+    answers 400 'api/v1/frame?at_us=-1' -H "$bearer"
     [ "$("$REHOME" faults --json | jq '.faults | length')" = 0 ]
     answers 200 api/v1/commands -d "$kill_sub1" -H "$bearer" -H "Origin: $base"
     [ "$("$REHOME" faults --json | jq -r '.faults[0].target')" = sub1 ]
     answers 200 "" -I
     grep -q "^Content-Security-Policy: default-src 'none'; .*script-src 'self';" "$body"
     [ "$(stat -c %a "$REHOME_HOME/clusters/small/page.json")" = 600 ]
+}
+
+@test "every route of the API needs the token on the loopback, and the metrics and the health do not" {
+    source tests/compat/face.bash
+    up
+
+    local method path tried=0
+    while read -r method path; do
+        answers 401 "${path#/}" -X "$method"
+        answers 401 "${path#/}?token=$(printf %032d 0)" -X "$method"
+        tried=$((tried + 1))
+    done < <(face_routes | grep /api/)
+    [ "$tried" -ge 17 ]
+    answers 401 api/v1/commands -d '["tcd", "--tail", "1", "--check"]'
+
+    answers 200 "api/v1/site?token=${bearer##* }"
+    answers 200 healthz
+    eventually 10 answers 200 metrics
+}
+
+@test "the token is in the arguments of no process, and only the user can read the browser's file" {
+    up
+    printf '#!/bin/sh\necho "$@" >"%s"\n' "$body.opened" >"$body.browser"
+    chmod +x "$body.browser"
+    (umask 0 && BROWSER=$body.browser "$REHOME" open)
+    eventually 10 test -s "$body.opened"
+
+    echo "${bearer##* }" >"$body.token"
+    run ! grep -qsFf "$body.token" "$body.opened" /proc/[0-9]*/cmdline
+    grep -qFf "$body.token" "$(<"$body.opened")"
+    [ "$(stat -c %a "$(<"$body.opened")")" = 600 ]
 }
 
 @test "a read-only page refuses commands, and up starts nothing if the page's port is in use" {
@@ -83,7 +114,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     [[ "$output" == *"http://127.0.0.1:50001/#token="* ]]
 }
 
-@test "listening on a public address prints a warning, and even viewing needs the token" {
+@test "listening on a public address prints a warning, and even the metrics need the token" {
     unshare --net true 2>/dev/null || skip "network namespaces are for root"
     export -f use answers
     # shellcheck disable=SC2016 # for the shell in there
@@ -91,20 +122,20 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
         use "$("$REHOME" up --topology small --listen 0.0.0.0:8080 --json --quiet | jq -r .page)"
         base=http://127.0.0.1:8080
         answers 401 api/v1/site && answers 401 metrics && answers 200 api/v1/site -H "$bearer"'
-    [[ "$output" == *"even viewing needs its token"* ]]
+    [[ "$output" == *"Other machines can reach this address"* ]]
 }
 
 # bats test_tags=full
 @test "the event stream resumes by event number after a recorder restart, and missing events are counted" {
     up
-    stream() { curl --noproxy '*' -sN -m 30 "$base/api/v1/events?after=0" "${@:2}" | sed -n "/^id: /s///p; /$1/q"; }
+    stream() { curl --noproxy '*' -sN -m 30 -H "$bearer" "$base/api/v1/events?after=0" "${@:2}" | sed -n "/^id: /s///p; /$1/q"; }
     before=$(stream pg_active)
     "$REHOME" kill recorder --no-wait
     "$REHOME" kill sub1 --quiet
     "$REHOME" start recorder --quiet
     after=$(stream '"provider_down"' -H "Last-Event-ID: ${before##*$'\n'}")
     diff <(printf '%s\n' "$before" "$after") <(seq "${after##*$'\n'}")
-    answers 410 'api/v1/events?after=99999999'
+    answers 410 'api/v1/events?after=99999999' -H "$bearer"
     eventually 10 frame '.events_missing == 0 and any(.news[]; .text == "pga lost its CTI Manager on sub1")'
     frame '.phones | test("^[bB]{60}$")' "at_us=$(jq '.faults[0].from_us - 1' "$body")"
     "$REHOME" kill recorder --no-wait
@@ -178,7 +209,8 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     printf '#!/bin/sh\necho "$1" >"%s"\n' "$body.opened" >"$body.browser"
     chmod +x "$body.browser"
     BROWSER=$body.browser "$REHOME" open
-    eventually 10 grep -F "$base/#token=" "$body.opened"
+    eventually 10 test -s "$body.opened"
+    grep -F "url=$base/#token=" "$(<"$body.opened")"
     "$REHOME" kill sub1 --quiet
     "$REHOME" down --quiet
     up
@@ -189,8 +221,8 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     server=$!
     eventually 10 grep token "$body.url"
     use "$(cat "$body.url")"
-    answers 404 api/v1/frame
-    answers 200 api/v1/runs
+    answers 404 api/v1/frame -H "$bearer"
+    answers 200 api/v1/runs -H "$bearer"
     eventually 10 frame '.faults[0].text == "sub1 was killed"' "run=$(jq -r '.runs[0].run' "$body")"
     kill "$server"
     wait "$server"
@@ -203,7 +235,7 @@ second_server() {
     eventually 20 grep token "$body.url"
     use "$(cat "$body.url")"
     rm "$body.url"
-    answers 200 api/v1/frame
+    answers 200 api/v1/frame -H "$bearer"
 }
 
 @test "a second server ends with down, and with down --destroy" {

@@ -88,7 +88,8 @@ nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
     chmod a+rx browser
     BROWSER=./browser rehome open
     eventually 10 test -s opened
-    read -r url namespace <opened
+    read -r file namespace <opened
+    url=$(grep -o 'http://[^"]*' "$file")
     [ "$namespace" = "$(readlink /proc/self/ns/user)" ]
     curl --noproxy '*' -sf -m 30 -H "Authorization: Bearer ${url#*token=}" -d '["heal", "--no-wait"]' "${url%/#*}/api/v1/commands" |
         jq_true '.exit == 0'

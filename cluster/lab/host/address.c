@@ -309,7 +309,7 @@ const char *address_url(const struct settings *s, char ret[ADDRESS_URL_LEN])
 void address_warn(const struct settings *s)
 {
     if (!settings_is_loopback(s) && s->published[0] == '\0') {
-        outcome_progress("Other machines can reach this address, so even viewing needs its token. "
-                         "The connection is not encrypted.");
+        outcome_progress("Other machines can reach this address. They need its token, but the "
+                         "connection is not encrypted.");
     }
 }

@@ -152,6 +152,7 @@ struct access_answer access_admit(const struct settings *s, const struct access_
                                   enum access_need need)
 {
     const bool local = settings_is_loopback(s) && v->host != NULL && names_loopback(s, v->host);
+    const bool is_open = need == ACCESS_NOTHING || (need == ACCESS_METRICS && local);
 
     if (need != ACCESS_NOTHING && is_foreign(v)) {
         return (struct access_answer){403, "requests from other origins are refused"};
@@ -159,7 +160,7 @@ struct access_answer access_admit(const struct settings *s, const struct access_
     if (need == ACCESS_BREAK && s->read_only) {
         return (struct access_answer){403, "this page was started with --read-only"};
     }
-    if ((need == ACCESS_BREAK || (need == ACCESS_READ && !local)) && !has_token(s, v->token)) {
+    if (!is_open && !has_token(s, v->token)) {
         return (struct access_answer){
             401, "this needs the page's token; `rehome open` has the address with it"};
     }

@@ -14,7 +14,12 @@ struct access_headers {
     const char *host, *origin, *fetch_site, *token;
 };
 
-enum access_need { ACCESS_NOTHING, ACCESS_READ, ACCESS_BREAK };
+enum access_need {
+    ACCESS_NOTHING,
+    ACCESS_METRICS, /* the token, except on the loopback */
+    ACCESS_READ,    /* the token */
+    ACCESS_BREAK,   /* the token, and a page that is not read-only */
+};
 
 struct access_answer {
     unsigned status; /* the HTTP status of the refusal; 0: admitted */

@@ -380,7 +380,7 @@ static const struct api_route {
     {"GET", "/live.js", ACCESS_NOTHING, OF_NOTHING, NULL, write_script, "text/javascript"},
     {"GET", "/style.css", ACCESS_NOTHING, OF_NOTHING, NULL, write_style, "text/css"},
     {"GET", "/healthz", ACCESS_NOTHING, OF_NOTHING, answer_health, NULL, NULL},
-    {"GET", "/metrics", ACCESS_READ, OF_CURRENT_CLUSTER, NULL, write_metrics,
+    {"GET", "/metrics", ACCESS_METRICS, OF_CURRENT_CLUSTER, NULL, write_metrics,
      "text/plain; version=0.0.4"},
     {"GET", "/api/v1/session", ACCESS_READ, OF_NOTHING, answer_session, NULL, NULL},
     {"GET", "/api/v1/site", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_site, NULL, NULL},

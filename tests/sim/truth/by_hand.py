@@ -66,7 +66,7 @@ class Walk:
     def __init__(self, home: views.Home, *options: str) -> None:
         self.home = home
         self.procs = home.folder / "clusters/small/proc"
-        self.page = home.json("up", "--topology", "small", "--backend", "local", "--listen", "0", *options)["page"].split("#")[0]
+        self.page = home.json("up", "--topology", "small", "--backend", "local", "--listen", "0", *options)["page"]
         self.looks: list[tuple[float, float, views.Views]] = []
         self.found: list[str] = []
         self.lost = False

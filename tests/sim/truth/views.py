@@ -92,7 +92,7 @@ def of_metrics(text: str) -> Json:
 def of_cluster(home: Home, page: str) -> Views:
     """Nothing while the page catches up with the events, or a busy machine keeps the cluster from answering."""
     try:
-        frame, metrics = json.loads(fetch(f"{page}api/v1/frame")), fetch(f"{page}metrics")
+        frame, metrics = json.loads(fetch(page.replace("#", "api/v1/frame?"))), fetch(page.replace("#", "metrics?"))
         return {"the page": of_frame(frame), "/metrics": of_metrics(metrics)} | of_status(home)
     except (OSError, RuntimeError) as error:
         print(f"    {error}")

@@ -134,8 +134,8 @@ async function measureCourse({ page }) {
 }
 
 async function measureLive({ page, url, home, rehome }) {
-  const api = async (path) =>
-    (await fetch(new URL(`api/v1/${path}`, url), { headers: { connection: "close" } })).json();
+  const headers = { connection: "close", authorization: `Bearer ${url.split("token=")[1]}` };
+  const api = async (path) => (await fetch(new URL(`api/v1/${path}`, url), { headers })).json();
   const seen = async (text) =>
     (await page.waitForFunction((text) => window.seen[text], text, { polling: 200 })).jsonValue();
   const recorder = `${home}/clusters/default/proc/recorder`;

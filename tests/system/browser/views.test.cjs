@@ -4,6 +4,7 @@ const { once } = require("node:events");
 const { readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
+const { pathToFileURL } = require("node:url");
 const { program, stage } = require("./stage.cjs");
 
 const SMALL = ["--topology", "small"];
@@ -143,7 +144,7 @@ test("a viewer over the server's limit sees the reason, and connects when a slot
     await page.goto("about:blank");
     const others = [];
     while (others.length < 32) {
-      const response = await fetch(new URL("api/v1/frames", url));
+      const response = await fetch(url.replace("/#", "/api/v1/frames?"));
       if (response.ok) others.push(response);
       else await response.text(); // the server has not yet noticed that the page has left
     }
@@ -271,4 +272,16 @@ test("a SIP phone is no failure while it is absent, and its messages are arrows 
       phone.stdin.end("/quit\n");
       await once(phone, "exit");
     }
+  }));
+
+test("the file that `rehome open` gives a browser leads to the page, which shows nothing without its token", () =>
+  stage(SMALL, async ({ page, url, home, sees }) => {
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto("about:blank");
+    await page.goto(url.split("#")[0]);
+    await sees("needs the page's token");
+
+    execFileSync(program, ["open"], { env: { ...process.env, REHOME_HOME: home, BROWSER: "true" } });
+    await page.goto(pathToFileURL(join(home, "open.html")).href);
+    await sees("one cell each");
   }));
