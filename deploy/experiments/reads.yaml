@@ -1,7 +1,7 @@
 # A client writes and reads at an even rate, each time through a random node unless a part says where.
 name: reads
 title: What does a linearizable read cost, and how stale is a local one?
-topology: lesson-three
+topology: lesson-index
 exact: true
 writes: 13 # out of step with the reads
 reads: 50

@@ -20,10 +20,9 @@ finally:
 sweep:
   figures: [write_p50_ms, write_max_ms]
   trials: 20
-  set: [raft.reads=entry]
   parts:
     - vary: ["disk_slow.latency=5ms,20ms,50ms,100ms,200ms"]
       text: >-
         The leader and its followers write an entry at the same time, so a write costs one sync on idle disks.
-        Otherwise it waits for the entries before it. Here each read of a written key is an entry too, which
-        --vary raft.reads=index spares. Once the disks are never idle, the wait grows much faster than the sync.
+        Otherwise it waits for the entries before it. In this topology each read of a written key is an entry too; try
+        --vary raft.reads=entry,index. Once the disks are never idle, the wait grows much faster than the sync.

@@ -3,7 +3,7 @@ name: slow-follower
 title: How far does a slow follower lag, and when does it need a snapshot?
 topology: lesson-three
 exact: true
-lookups: 100 # with raft.reads=entry, each is an entry
+lookups: 100 # in this topology, each is an entry
 faults:
   - {at: 0s, for: 10s, fault: disk_slow, target: S2, latency: 200ms}
 
@@ -21,7 +21,7 @@ finally:
 sweep:
   figures: [lag_max, snapshots_installed]
   trials: 20
-  set: [raft.snapshot_every=256, raft.reads=entry]
+  set: [raft.snapshot_every=256]
   parts:
     - vary: ["disk_slow.latency=10ms,100ms,200ms,400ms,600ms,800ms", "raft.snapshot_keeps=32,256"]
       text: >-

@@ -2,7 +2,7 @@
 name: stale-read
 lesson: 13
 title: Can a read be out of date?
-topology: lesson-entry
+topology: lesson-three
 start_together: true
 # The question of a follower must take as long as the messages of libraft.
 link_latency: 10ms

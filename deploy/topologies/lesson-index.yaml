@@ -1,4 +1,4 @@
-# For the lesson on ReadIndex: lesson-three, which names its way of reading.
+# For the lesson on ReadIndex: lesson-three, with reads that add no entry to the log.
 name: lesson-index
 profile: lab
 

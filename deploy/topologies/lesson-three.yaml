@@ -7,6 +7,9 @@ nodes:
   - {name: S2, role: subscriber, host: 2, services: []}
   - {name: S3, role: subscriber, host: 3, services: [callmanager]}
 
+# Lesson 13 shows the entry of a linearizable read, and some experiments use reads to make entries.
+raft: {reads: entry}
+
 fleets:
   - {name: fleet, host: 41}
 

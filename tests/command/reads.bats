@@ -94,7 +94,7 @@ refuses_after_a_restart() {
 }
 
 @test "a read at a new leader is answered one round trip after its first commit, in both ways" {
-    for topology in lesson-index lesson-entry; do
+    for topology in lesson-index lesson-three; do
         cat >read.yaml <<END
 topology: $topology
 lookups: 0
@@ -144,7 +144,8 @@ END
 }
 
 @test "by default reads add nothing to the log, and a node that the others do not answer refuses them" {
-    "$REHOME" up --topology lesson-three --quiet
+    sed '/^raft:/d' "$BATS_TEST_DIRNAME/../../deploy/topologies/lesson-three.yaml" >default.yaml
+    "$REHOME" up --topology default.yaml --quiet
     "$REHOME" forward 1001 77 --quiet
 
     local node

@@ -111,6 +111,6 @@ def variants_of(release: Release, known: set[str]) -> list[Variant]:
         text = path.read_text(encoding="utf-8")
         fields = [field for field in ADDED if field in known and is_addable(text, field)]
         if path.parent.name == "lessons" and "reads" in fields:
-            fields.remove("reads")  # a linearizable read makes an entry, which changes the indexes that a lesson waits for
+            fields.remove("reads")  # a linearizable read may make an entry, which changes the indexes that a lesson waits for
         variants += [Variant(release, str(path.relative_to(deploy).with_suffix("")), field) for field in (UNCHANGED, *fields)]
     return variants
