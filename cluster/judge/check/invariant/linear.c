@@ -42,14 +42,23 @@ struct moment {
     size_t op;
 };
 
+/* When the last READ that returned a content was called. */
+struct last_read {
+    uint64_t content;
+    int64_t call;
+};
+
 struct linear {
     const struct linear_op *ops;
     bool route_point;
     struct rows *now, *next, *looked_at;
     bool used[LINEAR_PENDING_MAX];
     size_t open[LINEAR_PENDING_MAX]; /* the pending operations, as indices into `ops` */
-    uint64_t unread;                 /* the slots of the pending writes that are never read */
-    uint32_t deletions;              /* those that were called, and get no answer */
+    uint64_t spent; /* the slots of the pending writes that no later call will read */
+    uint64_t with_reads[LINEAR_PENDING_MAX]; /* of each: its slot, and those of its reads */
+    struct last_read *last_reads;            /* sorted by content */
+    size_t last_reads_n;
+    uint32_t deletions; /* those that were called, and get no answer */
     struct moment *moments;
     size_t moments_max;
     struct rows storage[3]; /* last, for linear_new */
@@ -211,6 +220,29 @@ static uint64_t candidates(const struct linear *l, const struct row *from)
     return all;
 }
 
+/* The spent writes that a row lacks, each with its reads. They all fit just before any write. */
+static uint64_t hidden_by_write(const struct linear *l, const struct row *from)
+{
+    uint64_t slots = 0;
+    for (uint64_t left = l->spent & ~from->done; left != 0; left &= left - 1) {
+        slots |= l->with_reads[__builtin_ctzll(left)];
+    }
+    return slots;
+}
+
+/* The spent writes that the answer of `target` does not demand. */
+static uint64_t postponed_for(const struct linear *l, uint32_t target)
+{
+    uint64_t slots = 0;
+    for (uint64_t left = l->spent; left != 0; left &= left - 1) {
+        const int i = __builtin_ctzll(left);
+        if ((l->with_reads[i] & BIT(target)) == 0) {
+            slots |= BIT(i);
+        }
+    }
+    return slots;
+}
+
 /* Add every row that one step leads to from row `at` of `looked_at`. Returns false if there are too
  * many. */
 static bool expand(struct linear *l, uint32_t at, uint32_t target)
@@ -222,7 +254,7 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
         return true;
     }
 
-    const uint64_t postponed = l->unread & ~BIT(target);
+    const uint64_t postponed = postponed_for(l, target);
     for (uint64_t left = candidates(l, &from) & ~postponed; left != 0; left &= left - 1) {
         const uint32_t i = (uint32_t)__builtin_ctzll(left);
         if (!step(l, &from, &l->ops[l->open[i]], &to)) {
@@ -232,7 +264,7 @@ static bool expand(struct linear *l, uint32_t at, uint32_t target)
         to.done |= BIT(i);
         const enum linear_kind kind = l->ops[l->open[i]].kind;
         if (kind == LINEAR_WRITE || kind == LINEAR_ERA || to.deletions > from.deletions) {
-            to.done |= l->unread;
+            to.done |= hidden_by_write(l, &from);
         }
 
         /* Once the target has taken effect the row is final; any other row is expanded further. */
@@ -280,7 +312,6 @@ static enum linear_verdict on_answer(struct linear *l, uint32_t target)
     }
 
     l->used[target] = false;
-    l->unread &= ~BIT(target);
     swap_sets(l);
     return l->now->n > 0 ? LINEAR_YES : LINEAR_NO;
 }
@@ -337,13 +368,79 @@ static bool on_call(struct linear *l, size_t op)
         if (!l->used[i]) {
             l->used[i] = true;
             l->open[i] = op;
-            if (called->unread) {
-                l->unread |= BIT(i);
-            }
             return true;
         }
     }
     return false;
+}
+
+static int by_content(const void *a, const void *b)
+{
+    const struct last_read *x = a;
+    const struct last_read *y = b;
+    return compare(x->content, y->content);
+}
+
+static void list_last_reads(struct linear *l, size_t n)
+{
+    struct last_read *all = memory_new(n + 1, sizeof *all);
+    size_t reads = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (l->ops[i].kind == LINEAR_READ) {
+            all[reads++] = (struct last_read){l->ops[i].counter, l->ops[i].call};
+        }
+    }
+    qsort(all, reads, sizeof *all, by_content);
+
+    size_t kept = 0;
+    for (size_t i = 0; i < reads; i++) {
+        if (kept > 0 && all[kept - 1].content == all[i].content) {
+            all[kept - 1].call = max(all[kept - 1].call, all[i].call);
+        } else {
+            all[kept++] = all[i];
+        }
+    }
+
+    free(l->last_reads);
+    l->last_reads = all;
+    l->last_reads_n = kept;
+}
+
+static bool is_read_after(const struct linear *l, uint64_t content, int64_t at)
+{
+    const struct last_read wanted = {.content = content};
+    const struct last_read *last =
+        bsearch(&wanted, l->last_reads, l->last_reads_n, sizeof wanted, by_content);
+    return last != NULL && last->call > at;
+}
+
+static uint64_t pending_reads_of(const struct linear *l, uint64_t content)
+{
+    uint64_t slots = 0;
+    for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
+        if (l->used[i] && l->ops[l->open[i]].kind == LINEAR_READ &&
+            l->ops[l->open[i]].counter == content) {
+            slots |= BIT(i);
+        }
+    }
+    return slots;
+}
+
+/* Set `spent` and `with_reads` for an answer at this time. */
+static void find_spent(struct linear *l, int64_t at)
+{
+    l->spent = 0;
+    for (uint32_t i = 0; i < LINEAR_PENDING_MAX; i++) {
+        if (!l->used[i]) {
+            continue;
+        }
+
+        const struct linear_op *op = &l->ops[l->open[i]];
+        if (op->kind == LINEAR_WRITE && !is_read_after(l, op->counter, at)) {
+            l->spent |= BIT(i);
+            l->with_reads[i] = BIT(i) | pending_reads_of(l, op->counter);
+        }
+    }
 }
 
 static uint32_t place_of(const struct linear *l, size_t op)
@@ -402,7 +499,7 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
     l->ops = ops;
     l->route_point = route_point;
     l->deletions = 0;
-    l->unread = 0;
+    list_last_reads(l, n);
     memset(l->used, 0, sizeof l->used);
     rows_clear(l->now);
     bool added = rows_add(l->now, &unknown);
@@ -418,6 +515,7 @@ enum linear_verdict linear_check(struct linear *l, const struct linear_op *ops, 
             continue;
         }
 
+        find_spent(l, m->at);
         enum linear_verdict verdict = on_answer(l, place_of(l, m->op));
         if (verdict != LINEAR_YES) {
             *ret_where = m->op;
@@ -448,6 +546,7 @@ void linear_free(struct linear **l)
 {
     if (*l != NULL) {
         free((*l)->moments);
+        free((*l)->last_reads);
         free(*l);
         *l = NULL;
     }

@@ -175,7 +175,6 @@ static bool may_be_unrecorded(const struct key_history *k, uint64_t content)
 static void settle_write(struct key_history *k, struct linear_op write,
                          const struct linear_op *reads, size_t reads_n)
 {
-    write.unread = reads_n == 0;
     if (reads_n > 0) {
         int64_t needed = min(write.answer, reads[0].answer);
         write.answer = max(write.call, needed);

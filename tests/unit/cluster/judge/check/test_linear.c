@@ -467,19 +467,32 @@ static void add_distinct_request(struct rand_state *r, int64_t at)
     struct linear_op *op = &ops[ops_n - 1];
     if (op->kind == LINEAR_WRITE && op->counter != 0) {
         op->counter = ops_n;
-        op->unread = true;
     } else if (op->kind == LINEAR_READ) {
         op->counter = ops[ops_n - 2 - rand_below(r, min(ops_n - 1, (size_t)3))].counter;
     }
-
-    for (size_t i = 0; i < ops_n && op->kind == LINEAR_READ; i++) {
-        ops[i].unread = ops[i].unread && ops[i].counter != op->counter;
-    }
 }
 
-TEST(test_linear__hiding_unread_writes_agrees_with_trying_every_order)
+TEST(test_linear__hiding_spent_writes_agrees_with_trying_every_order)
 {
     const uint32_t yes =
         compare_with_every_order((struct rand_state){20270104}, add_distinct_request);
     assert_in_range(yes, 1000, 19000);
+}
+
+/* As after an outage, when the writes and the reads that have waited are all answered together. */
+TEST(test_linear__many_overlapping_writes_that_are_each_read_stay_within_the_search)
+{
+    begin();
+    for (uint64_t content = 1; content <= 25; content++) {
+        add(LINEAR_WRITE, NOONE, 0, 0, 100)->counter = content;
+        add(LINEAR_READ, NOONE, 0, 10, 110)->counter = content;
+    }
+    add(LINEAR_READ, NOONE, 0, 200, 210)->counter = 7;
+
+    struct linear *search = linear_new();
+    assert_int_equal(linear_check(search, ops, ops_n, false, &where), LINEAR_YES);
+
+    add(LINEAR_READ, NOONE, 0, 300, 310)->counter = 8;
+    assert_int_equal(linear_check(search, ops, ops_n, false, &where), LINEAR_NO);
+    linear_free(&search);
 }
