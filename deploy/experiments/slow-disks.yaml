@@ -24,5 +24,5 @@ sweep:
     - vary: ["disk_slow.latency=5ms,20ms,50ms,100ms,200ms"]
       text: >-
         The leader and its followers write an entry at the same time, so a write costs one sync on idle disks.
-        Otherwise it waits for the entries before it, and each read of a written key is an entry too. Once the
-        disks are never idle, the wait grows much faster than the sync.
+        Otherwise it waits for the entries before it. In this topology each read of a written key is an entry too; try
+        --vary raft.reads=entry,index. Once the disks are never idle, the wait grows much faster than the sync.

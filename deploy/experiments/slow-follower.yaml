@@ -3,7 +3,7 @@ name: slow-follower
 title: How far does a slow follower lag, and when does it need a snapshot?
 topology: lesson-three
 exact: true
-lookups: 100 # each is an entry
+lookups: 100 # in this topology, each is an entry
 faults:
   - {at: 0s, for: 10s, fault: disk_slow, target: S2, latency: 200ms}
 

@@ -19,8 +19,6 @@
 #define DEPTH_MAX   5
 #define PATH_LEN    4096
 #define CHUNK_BYTES (1u << 20)
-#define TOPOLOGY    "topology"
-#define TEXT_MAX    (1u << 20) /* of a topology file */
 #define PROMISES    "promises"
 #define STEPS       "steps"
 #define ERRORS      "errors"
@@ -718,35 +716,6 @@ int64_t runfile_meta_number(struct runfile *r, const char *key, int64_t none)
 {
     char text[RUNFILE_META_LEN];
     return runfile_meta(r, key, text)[0] != '\0' ? strtoll(text, NULL, 10) : none;
-}
-
-enum err runfile_topology_keep(struct runfile *r, const char *path)
-{
-    char *kept = runfile_topology(r);
-    if (kept != NULL) {
-        free(kept);
-        return ERR_OK;
-    }
-
-    FILE *f = fopen(path, "re");
-    if (f == NULL) {
-        return ERR_IO;
-    }
-
-    enum err err = ERR_IO;
-    char *text = memory_new(1, TEXT_MAX + 1);
-    if (fread(text, 1, TEXT_MAX, f) > 0 && !ferror(f)) {
-        err = runfile_meta_set(r, TOPOLOGY, text);
-    }
-
-    free(text);
-    fclose(f);
-    return err;
-}
-
-char *runfile_topology(struct runfile *r)
-{
-    return runfile_meta_copy(r, TOPOLOGY);
 }
 
 bool runfile_promises(struct runfile *r, struct promise ret_promises[PROMISES_MAX], size_t *ret_n)
