@@ -471,8 +471,6 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     verdict_output_withdraw(report, junit);
     if (every) {
         outcome_need(scenario_load(all));
-    } else if (here || topology != NULL) {
-        outcome_need(scenario_open_elsewhere(word, all, &s));
     } else {
         outcome_need(scenario_open(word, all, &s));
     }

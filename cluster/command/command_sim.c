@@ -561,10 +561,8 @@ static void read_scenario(struct scenario_all *all, struct range *r)
             "--islands is for drawn clusters; a scenario has the policies of its topology"));
     }
 
-    if (words.topology == NULL) {
-        outcome_need(scenario_open(words.scenario, all, &r->ask.scenario));
-    } else {
-        outcome_need(scenario_open_elsewhere(words.scenario, all, &r->ask.scenario));
+    outcome_need(scenario_open(words.scenario, all, &r->ask.scenario));
+    if (words.topology != NULL) {
         outcome_need(scenario_suits_file(r->ask.scenario, words.topology));
     }
     if (words.target != NULL) {

@@ -286,23 +286,8 @@ END
     run -1 grep -cF -e "$token" -e "$keys" -e "$BATS_TEST_TMPDIR" -e "$PWD/" "$body"
 }
 
-@test "the lessons of release 1.0.0 still play on a topology that the user names" {
-    for name in one-registration election two-candidates catch-up cut-off figure-8 new-member worst-day; do
-        run -0 "$REHOME" sim --scenario "$name" --topology classroom
-        [[ "$output" == *"$name: pass"* ]]
-    done
-    run -1 "$REHOME" sim --scenario figure-8-bug --topology classroom
-    run -0 "$REHOME" sim --scenario split-brain --topology two-rooms
-    run -0 "$REHOME" scenario run election --backend sim --topology small
-}
-
-@test "a lesson takes the server names of release 1.0 beside its own" {
-    "$REHOME" sim --scenario election --target sub1 --report "$folder" --quiet
-    for names in pub:S1 sub1:S2 sub2:S3; do
-        run -0 "$REHOME" events --run "$folder" --node "${names%:*}"
-        [[ "$output" == *raft_state* ]]
-        [ "$output" = "$("$REHOME" events --run "$folder" --node "${names#*:}")" ]
-    done
-    "$REHOME" registrations --run "$folder" --node sub2
-    run -64 "$REHOME" events --run "$folder" --node sub9
+@test "a lesson is refused on a topology that lacks its servers, and plays on one that has them" {
+    run -64 "$REHOME" sim --scenario election --topology classroom
+    [[ "$output" == *"election cannot be played on the topology 'classroom'"*"leave --topology or --here out"* ]]
+    run -0 "$REHOME" sim --scenario election --topology lesson-three
 }

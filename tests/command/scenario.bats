@@ -179,14 +179,21 @@ EOF
     [ "$(jq '[.checks[] | select(.id | startswith("MY-"))] | length' "$BATS_TEST_TMPDIR/again")" = 25 ]
 }
 
-@test "a file without promises inherits those of the bundled scenario of the same name" {
-    sed 's/name: mine/name: pg-side-fails/' "$FILE" >"$BATS_TEST_TMPDIR/older.yaml"
-    run --separate-stderr "$REHOME" scenario show "$BATS_TEST_TMPDIR/older.yaml"
-    [ "$status" = 0 ]
-    [[ "$output" == *"S2-PHONES"*"No phone and no gateway moves"* ]]
-    [[ "$output" != *"not judged here"* ]]
-    run --separate-stderr "$REHOME" scenario show mine
-    [[ "$output" != *"S2-PHONES"* ]]
+@test "a file and its runs are judged by what it says, even under the name of a supplied scenario" {
+    cd "$BATS_TEST_TMPDIR"
+    checks() { jq -c '[.checks[].id]'; }
+    for name in own pg-side-fails; do
+        printf '%s\n' "name: $name" 'title: A side hangs' 'topology: small' \
+            'faults: [{at: 0s, for: 5s, fault: hang, target: "pg:standby"}]' >file.yaml
+        "$REHOME" scenario show ./file.yaml >"$name.shown"
+        "$REHOME" scenario run ./file.yaml --backend sim --seed 1 --json --quiet | checks >"$name.played"
+        "$REHOME" check latest --json | checks >"$name.again"
+    done
+
+    run -1 grep S2-PHONES pg-side-fails.shown
+    grep -q REG-1 own.played
+    cmp own.played pg-side-fails.played
+    cmp own.played pg-side-fails.again
 }
 
 @test "a scenario name that looks like a number, a path or the word all is refused" {

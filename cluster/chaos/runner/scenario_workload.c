@@ -108,8 +108,7 @@ void scenario_workload_begin(struct scenario_step_state *st)
 
     st->writing = true;
     if (!order(st, plan_of(st->scenario))) {
-        outcome_progress("no forwards or settings are written: that needs a running recorder of "
-                         "this release");
+        outcome_progress("no forwards or settings are written: that needs a running recorder");
     }
 }
 

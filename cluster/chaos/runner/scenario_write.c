@@ -48,36 +48,21 @@ bool scenario_write_is_used(const struct scenario *s)
            has_trial(s->then, s->then_count) || has_trial(s->finally, s->finally_count);
 }
 
-/* Both a read and a write are answered with the forward that the node had. */
-static bool learn(struct operator_client *o, struct proc_id node, enum op_verb verb,
-                  struct scenario_forward *forward)
-{
-    struct msg m = {0};
-    fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
-    m.op_command.verb = verb;
-
-    const struct operator_ask *ask = operator_ask_one(o, node, &m, ORDER_MS);
-    if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {
-        return false;
-    }
-
-    forward->unknown = false;
-    snprintf(forward->to, sizeof forward->to, "%.*s", NUMBER_LEN - 1, ask->answer.op_done.text);
-    return true;
-}
-
 void scenario_write_find(struct operator_client *o, const struct cluster_status *s,
                          struct scenario_forward *forward)
 {
-    if (!proc_id_some(s->leader) || learn(o, s->leader, OP_VERB_READ, forward)) {
+    if (!proc_id_some(s->leader)) {
         return;
     }
 
-    /* A leader of release 1.1 has no reads. One write clears the forward, another restores it. */
-    if (learn(o, s->leader, OP_VERB_FORWARD, forward) && forward->to[0] != '\0') {
-        struct msg m = {0};
-        fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
-        (void)operator_ask_one(o, s->leader, &m, ORDER_MS);
+    struct msg m = {0};
+    fill(&m, operator_topology(o), forward, SCENARIO_WRITE_FORWARD);
+    m.op_command.verb = OP_VERB_READ;
+
+    const struct operator_ask *ask = operator_ask_one(o, s->leader, &m, ORDER_MS);
+    if (ask->err == ERR_OK && ask->answer.op_done.reason == REASON_NONE) {
+        forward->unknown = false;
+        snprintf(forward->to, sizeof forward->to, "%.*s", NUMBER_LEN - 1, ask->answer.op_done.text);
     }
 }
 

@@ -53,7 +53,7 @@ size_t bundled_promises_of(const char *scenario, struct promise ret[PROMISES_MAX
 {
     read_all();
     for (size_t i = 0; i < scenarios_n; i++) {
-        /* No older release had a lesson with promises, so a file of that name is the user's. */
+        /* Such a run is older than the lessons, so a lesson's name was the user's own. */
         const struct scenario *s = scenarios[i];
         if (s->lesson == 0 && s->promises_count > 0 && strcmp(s->name, scenario) == 0) {
             memcpy(ret, s->promises, s->promises_count * sizeof ret[0]);

@@ -1,7 +1,7 @@
 /* bundled_promises: the promises of the scenarios delivered with this program.
  *
- * Older releases kept promises in the program, by scenario name, rather than in the files. Runs and
- * files without promises of their own are still judged by name. */
+ * `rehome explain` describes them. A run of the first release stored only the name of its scenario,
+ * so its reader finds the promises here. */
 #ifndef CLUSTER_CHAOS_SCENARIO_BUNDLED_PROMISES_H
 #define CLUSTER_CHAOS_SCENARIO_BUNDLED_PROMISES_H
 

@@ -1,6 +1,5 @@
 #include "cluster/chaos/scenario/scenario.h"
 
-#include "cluster/chaos/scenario/bundled_promises.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_fit.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
@@ -31,23 +30,6 @@ static int by_number(const void *a, const void *b)
     return compare(x->number + x->lesson, y->number + y->lesson); /* one of the two is 0 */
 }
 
-/* A file without promises comes from an older release, which kept them in the program. Give it the
- * promises of the delivered scenario with the same name. */
-static void add_promises(struct scenario *s)
-{
-    static struct promise promises[PROMISES_MAX];
-    if (s->promises_count > 0 || s->unnamed) {
-        return;
-    }
-
-    size_t n = bundled_promises_of(s->name, promises);
-    if (n > 0) {
-        s->promises = memory_new(n, sizeof promises[0]);
-        memcpy(s->promises, promises, n * sizeof promises[0]);
-        s->promises_count = (uint32_t)n;
-    }
-}
-
 /* Load a file and add it to `all`. If it is invalid, or clashes with another scenario, write the
  * errors to `complaints` and return false. */
 static bool add_file(struct scenario_all *all, const char *path, FILE *complaints)
@@ -70,7 +52,6 @@ static bool add_file(struct scenario_all *all, const char *path, FILE *complaint
         return false;
     }
 
-    add_promises(s);
     all->at[all->n++] = s;
     return true;
 }
@@ -182,22 +163,6 @@ int scenario_open(const char *word, struct scenario_all *all, const struct scena
     }
     *ret = all->at[0];
     return OUTCOME_DONE;
-}
-
-int scenario_open_elsewhere(const char *word, struct scenario_all *all, const struct scenario **ret)
-{
-    char path[BUNDLED_FILES_PATH_MAX];
-    const bool is_lesson =
-        strchr(word, '.') == NULL && !bundled_files_path("scenarios", word, path, sizeof path);
-
-    /* A user's own lesson of that name, in REHOME_SHARE, has no other form beside it. */
-    char lesson[BUNDLED_FILES_PATH_MAX];
-    if (is_lesson && bundled_files_path("lessons", word, lesson, sizeof lesson) &&
-        bundled_files_path("lessons/portable", word, path, sizeof path) &&
-        strncmp(lesson, path, (size_t)(strrchr(lesson, '/') - lesson)) == 0) {
-        return scenario_open(path, all, ret);
-    }
-    return scenario_open(word, all, ret);
 }
 
 int scenario_save(const struct scenario *s, const char *path)

@@ -343,7 +343,6 @@ struct scenario {
     uint32_t fickle_percent; /* replaces that of the topology's traffic */
     /* Whether the file has these fields. A 0 that it does not have stands for the default. */
     bool lookups_given, writes_given, fickle_given;
-    bool unnamed; /* its name is that of its file */
     bool
         breaks_nothing; /* it has steps, but neither triggers nor a fault, and needs none to pass */
     bool is_experiment; /* the file has the key `sweep` */
@@ -440,10 +439,6 @@ MUST_CHECK int scenario_refused(const struct scenario_all *all);
  * OUTCOME_CONFIG if the file is invalid. In every case `all` is filled and freed by the caller. */
 MUST_CHECK int scenario_open(const char *word, struct scenario_all *all,
                              const struct scenario **ret);
-/* The same for a site that the user chose. The lessons of the course fit only their own topologies,
- * so this opens the lesson's form in deploy/lessons/portable, if it has one. */
-MUST_CHECK int scenario_open_elsewhere(const char *word, struct scenario_all *all,
-                                       const struct scenario **ret);
 /* Write the scenario to a file. Prints any error. */
 MUST_CHECK int scenario_save(const struct scenario *s, const char *path);
 /* Build the topology of a valid site. `profile`, unless NULL, replaces the site's. */

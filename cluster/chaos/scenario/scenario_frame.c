@@ -59,13 +59,13 @@ static void complete_name(struct scenario *s, const char *path)
 {
     const char *slash = strrchr(path, '/');
     const char *base = slash != NULL ? slash + 1 : path;
-    if (s->name[0] == '\0') {
-        s->unnamed = true;
+    const bool unnamed = s->name[0] == '\0';
+    if (unnamed) {
         snprintf(s->name, sizeof s->name, "%.*s", (int)strcspn(base, "."), base);
     }
 
     const bool is_special = strcmp(s->name, "all") == 0 || strcmp(s->name, "chaos") == 0;
-    if (s->unnamed && (!name_is_scenario(s->name) || is_special)) {
+    if (unnamed && (!name_is_scenario(s->name) || is_special)) {
         snprintf(s->name, sizeof s->name, UNNAMED);
     }
     if (s->title[0] == '\0') {

@@ -20,42 +20,12 @@ static bool asks_backup(const char *word)
     return strncmp(word, TARGET_BACKUP, strlen(TARGET_BACKUP)) == 0;
 }
 
-/* Whether the site is like those of the lessons: the nodes S1, S2 and so on, and no PG. */
-static bool is_of_lesson(const struct topology *t)
-{
-    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
-        char name[NAME_LEN];
-        snprintf(name, sizeof name, "S%u", (unsigned)id.v);
-        if (strcmp(topology_name(t, id), name) != 0) {
-            return false;
-        }
-    }
-    return design_kind(t, PROC_PG) == 0;
-}
-
-/* The server of a lesson that had this name in release 1.0, or NULL. */
-static const char *renamed(const char *word, const struct topology *t)
-{
-    static const char *const old[] = {"pub", "sub1", "sub2", "sub3", "sub4"};
-    for (uint32_t i = 0; i < sizeof old / sizeof old[0] && i < t->procs_n; i++) {
-        if (strcmp(word, old[i]) == 0 && t->procs[i].kind == PROC_NODE && is_of_lesson(t)) {
-            return t->procs[i].name;
-        }
-    }
-    return NULL;
-}
-
 const char *target_in_full(const char *word, const struct topology *t)
 {
     const size_t n = strlen(word);
     if (proc_id_some(topology_proc_named(t, word)) || name_is_reserved(word) ||
         !name_is_host(word) || strchr(word, '.') != NULL) {
         return word;
-    }
-
-    const char *today = renamed(word, t);
-    if (today != NULL) {
-        return today;
     }
 
     const char *full = word;

@@ -23,9 +23,8 @@
  * would move. */
 #define TARGET_BACKUP "backup:"
 
-/* The full host name that `word` is the first part of, if just one process has such a name; or
- * a lesson's server that release 1.0 called `word`; else `word` itself. The functions below take a
- * name in any of these forms. */
+/* The full host name that `word` is the first part of, if just one process has such a name; else
+ * `word` itself. The functions below take a name in either form. */
 const char *target_in_full(const char *word, const struct topology *t);
 /* Whether the word is a role, and not a name. */
 bool target_is_role(const char *word);

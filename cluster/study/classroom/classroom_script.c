@@ -29,8 +29,6 @@ int classroom_script_init(struct classroom_script *s, const char *topology, cons
     *s = (struct classroom_script){.frame = scenario_file_classroom_frame(), .seed = 1};
     if (scenario == NULL) {
         source = s->frame;
-    } else if (topology != NULL) {
-        TRY(scenario_open_elsewhere(scenario, &s->files, &source));
     } else {
         TRY(scenario_open(scenario, &s->files, &source));
     }
