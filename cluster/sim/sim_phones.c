@@ -178,10 +178,8 @@ static bool is_whole(const struct history *h)
 static bool has_call(const struct history *h, struct device_id phone, struct proc_id node,
                      int64_t at_us)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (device_id_eq(e->device, phone) && proc_id_eq(e->proc, node) && e->at.us <= at_us &&
+    EVENTS_EACH_BACK (e, history_device_events(h, phone)) {
+        if (proc_id_eq(e->proc, node) && e->at.us <= at_us &&
             (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_END ||
              e->kind == EVENT_REGISTER_ACKED)) {
             return e->kind == EVENT_CALL_BEGIN;
@@ -193,10 +191,8 @@ static bool has_call(const struct history *h, struct device_id phone, struct pro
 /* Whether `node` still waits for the end of a call that the phone had at an earlier node. */
 static bool awaits_talk(const struct history *h, struct device_id phone, struct proc_id node)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (device_id_eq(e->device, phone) && proc_id_eq(e->proc, node) &&
+    EVENTS_EACH_BACK (e, history_device_events(h, phone)) {
+        if (proc_id_eq(e->proc, node) &&
             (e->kind == EVENT_TALK_AWAITED || e->kind == EVENT_TALK_OVER ||
              e->kind == EVENT_REGISTER_ACKED)) {
             return e->kind == EVENT_TALK_AWAITED && e->at.us < h->end_us - TALK_OVER_US;

@@ -14,9 +14,9 @@
 #define NODES   BENCH_SITE_NODES
 #define WARM_UP 20 /* requests before the measurement starts */
 /* Events per registration: owner_changed on each node, and register_acked. */
-#define EVENTS_EACH (NODES + 1)
-#define SUB1        ((struct proc_id){2})
-#define SUB2        ((struct proc_id){3})
+#define EVENTS_PER_WRITE (NODES + 1)
+#define SUB1             ((struct proc_id){2})
+#define SUB2             ((struct proc_id){3})
 
 static json_int_t per_s(uint64_t n, int64_t us)
 {
@@ -264,7 +264,7 @@ json_t *bench_events(const struct bench_options *o, char ret_words[BENCH_WORDS_L
     (void)register_some(load, site->cluster_status.leader, o->clients, o->count);
     bench_load_free(&load);
 
-    events_wanted = before + (int64_t)o->count * EVENTS_EACH;
+    events_wanted = before + (int64_t)o->count * EVENTS_PER_WRITE;
     bench_site_await(site, has_recorded, "all events are recorded");
     const json_int_t n = recorded(site) - before;
     const json_int_t took_us = tick_now_us() - began_us;

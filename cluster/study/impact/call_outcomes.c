@@ -29,10 +29,8 @@ static bool by_a_person(enum reason reason)
 /* When the caller gives up, if the gateway kept the caller of this leg; else 0. */
 static int64_t kept_until_us(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_CALLER_KEPT && call_id_eq(e->call, leg->call)) {
+    EVENTS_EACH (e, history_call_events(h, leg->call)) {
+        if (e->kind == EVENT_CALLER_KEPT) {
             return e->at.us + event_caller_kept_patience(e);
         }
     }

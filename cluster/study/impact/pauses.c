@@ -27,11 +27,9 @@ static void advance(struct pauses *p, int64_t now_us)
 static uint32_t skill_of(const struct history *h, struct call_id call)
 {
     const struct topology *t = h->topology;
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_call_events(h, call)) {
         struct device_info point;
-        if (e->kind == EVENT_CALL_BEGIN && call_id_eq(e->call, call) &&
+        if (e->kind == EVENT_CALL_BEGIN &&
             topology_device_place(t, topology_number(t, e->text), &point) &&
             point.kind == DEVICE_KIND_ROUTE_POINT) {
             return t->dialled[point.index].skill;

@@ -8,10 +8,8 @@
 static const struct event *last_about(const struct history *h, enum event_kind kind,
                                       struct device_id device, int64_t at)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, at + 1)); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == kind && device_id_eq(e->device, device)) {
+    EVENTS_EACH_BACK (e, history_until(h, history_device_events(h, device), at)) {
+        if (e->kind == kind) {
             return e;
         }
     }
@@ -141,11 +139,8 @@ const struct event *actual_service_agent_state(const struct expected_service *p,
                                                const struct topology_agent *agent)
 {
     const struct history *h = p->h;
-    const struct key_index_row row = key_index_of(&h->index.by_value, agent->id.v);
-    for (uint32_t i = key_index_before(row, history_from(h, p->at + 1)); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), agent->id) &&
-            concerns_agent(p, agent, e)) {
+    EVENTS_EACH_BACK (e, history_until(h, history_agent_events(h, agent->id), p->at)) {
+        if (e->kind == EVENT_AGENT_STATE && concerns_agent(p, agent, e)) {
             return e;
         }
     }

@@ -95,13 +95,10 @@ static void end_spell(const struct topology *t, struct desk *d, int64_t at,
 static void find_spells(const struct history *h, const struct topology_agent *agent,
                         struct agent_readiness *all)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, agent->phone.v);
     struct desk d = {.spell.agent = agent};
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, agent->phone) || !concerns_desk(e) || is_detail(&d, e) ||
-            history_kind(h, e->proc) != PROC_FLEET) {
+    EVENTS_EACH (e, history_device_events(h, agent->phone)) {
+        if (!concerns_desk(e) || is_detail(&d, e) || history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
 

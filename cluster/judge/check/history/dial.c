@@ -18,16 +18,11 @@ struct dial dial_follow(const struct history *h, const struct event *e)
 {
     const size_t place = (size_t)(e - h->events);
     const bool transfers = e->kind == EVENT_KEY_PRESSED;
-    const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+    const struct key_index_row events = history_call_events(h, e->call);
     struct dial d = {.ring = NULL};
 
     /* The events of a node, or of another fleet, may come just before the caller's own. */
-    for (uint32_t i = transfers ? key_index_before(row, place) : 0; i < row.n; i++) {
-        const struct event *next = &h->events[row.at[i]];
-        if (!call_id_eq(next->call, e->call)) {
-            continue;
-        }
-
+    EVENTS_EACH (next, key_index_from(events, transfers ? place : 0)) {
         /* After a transfer, the caller is the party that stays. */
         const bool at_caller = device_id_eq(next->device, e->device) != transfers;
         if (next->kind == EVENT_CALL_FORWARDED && d.ring == NULL) {
@@ -65,10 +60,8 @@ static bool logs_forwards(const struct history *h, struct call_id call, int64_t 
 
 bool dial_may_be_forwarded(const struct history *h, const struct history_leg *caller)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, caller->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_CALL_FORWARDED && call_id_eq(e->call, caller->call)) {
+    EVENTS_EACH (e, history_call_events(h, caller->call)) {
+        if (e->kind == EVENT_CALL_FORWARDED) {
             return true;
         }
     }
@@ -91,13 +84,8 @@ static const char *number_sought(const struct history *h, const struct event *e)
 bool dial_was_forwarded(const struct forwards *forwards, struct call_id call)
 {
     const struct history *h = forwards->h;
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, call)) {
-            continue;
-        }
+    EVENTS_EACH (e, history_call_events(h, call)) {
         if (e->kind == EVENT_CALL_FORWARDED) {
             return true;
         }
@@ -114,14 +102,11 @@ bool dial_was_forwarded(const struct forwards *forwards, struct call_id call)
 static bool has_left_unnamed(const struct history *h, const struct event *taken)
 {
     const int64_t margin_us = 2 * history_clock_margin_us(h);
-    const struct key_index_row row = key_index_of(&h->index.by_device, taken->device.v);
-    const size_t from = history_from(h, taken->at.us - TOLERANCE_KEY_US - margin_us);
+    const int64_t from = taken->at.us - TOLERANCE_KEY_US - margin_us;
+    const struct key_index_row events = history_device_events(h, taken->device);
 
-    for (uint32_t i = key_index_before(row, from);
-         i < row.n && h->events[row.at[i]].at.us <= taken->at.us + margin_us; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_PERSON_ACTED && event_key(e) == KEY_HANGUP && !call_id_some(e->call) &&
-            device_id_eq(e->device, taken->device)) {
+    EVENTS_EACH (e, history_during(h, events, from, taken->at.us + margin_us)) {
+        if (e->kind == EVENT_PERSON_ACTED && event_key(e) == KEY_HANGUP && !call_id_some(e->call)) {
             return true;
         }
     }
@@ -131,10 +116,8 @@ static bool has_left_unnamed(const struct history *h, const struct event *taken)
 /* The device answers the node's first news of such a call with a hang-up. */
 bool dial_was_left_unnamed(const struct history *h, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_KEY_TAKEN && event_key(e) == KEY_HANGUP && call_id_eq(e->call, call)) {
+    EVENTS_EACH (e, history_call_events(h, call)) {
+        if (e->kind == EVENT_KEY_TAKEN && event_key(e) == KEY_HANGUP) {
             return has_left_unnamed(h, e);
         }
     }

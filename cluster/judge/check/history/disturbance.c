@@ -172,19 +172,13 @@ enum excuse disturbance_of_media(const struct history *h, int64_t from, int64_t 
 
 enum excuse disturbance_of_call_media(const struct history *h, struct call_id call, int64_t until)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, call.v);
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
     int64_t from = until;
 
-    for (uint32_t i = 0; i < events.n && from == until; i++) {
-        if (call_id_eq(h->events[events.at[i]].call, call)) {
-            from = min(from, h->events[events.at[i]].at.us);
-        }
+    EVENTS_EACH (e, history_call_events(h, call)) {
+        from = min(from, e->at.us);
     }
-    for (uint32_t i = 0; i < legs.n; i++) {
-        if (call_id_eq(h->legs[legs.at[i]].call, call)) {
-            from = min(from, h->legs[legs.at[i]].begin_us);
-        }
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        from = min(from, leg->begin_us);
     }
     return disturbance_of_media(h, from, until);
 }

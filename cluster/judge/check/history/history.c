@@ -84,13 +84,8 @@ static int64_t call_began_us(const struct history *h, struct call_id call)
         return HISTORY_FOREVER;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        if (call_id_eq(h->events[row.at[i]].call, call)) {
-            return h->events[row.at[i]].at.us;
-        }
-    }
-    return HISTORY_FOREVER;
+    const struct event *first = key_index_first(history_call_events(h, call));
+    return first != NULL ? first->at.us : HISTORY_FOREVER;
 }
 
 static bool covers_since(const struct history *h, int64_t began_us, int64_t at)

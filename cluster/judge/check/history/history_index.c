@@ -1,14 +1,14 @@
 #include "cluster/judge/check/history/history.h"
 #include "node/base/event_values.h"
 
-static uint64_t call_of(const void *events, size_t i)
+static uint64_t call_of(const void *event)
 {
-    return ((const struct event *)events)[i].call.v;
+    return ((const struct event *)event)->call.v;
 }
 
-static uint64_t device_of(const void *events, size_t i)
+static uint64_t device_of(const void *event)
 {
-    return ((const struct event *)events)[i].device.v;
+    return ((const struct event *)event)->device.v;
 }
 
 static uint64_t proc_key(enum event_kind kind, struct proc_id proc)
@@ -18,16 +18,16 @@ static uint64_t proc_key(enum event_kind kind, struct proc_id proc)
 
 /* Grants and NODE_DOWN are indexed under the process that they are about, other events under their
  * source. */
-static uint64_t proc_key_of(const void *events, size_t i)
+static uint64_t proc_key_of(const void *event)
 {
-    const struct event *e = &((const struct event *)events)[i];
+    const struct event *e = event;
     bool about = e->kind == EVENT_PG_GRANTED || e->kind == EVENT_NODE_DOWN;
     return proc_key(e->kind, about ? e->peer : e->proc);
 }
 
-static uint64_t value_of(const void *events, size_t i)
+static uint64_t value_of(const void *event)
 {
-    const struct event *e = &((const struct event *)events)[i];
+    const struct event *e = event;
     switch ((int)e->kind) {
     case EVENT_AGENT_STATE:
     case EVENT_AGENT_AFTER:
@@ -42,38 +42,38 @@ static uint64_t value_of(const void *events, size_t i)
     }
 }
 
-static uint64_t call_of_leg(const void *legs, size_t i)
+static uint64_t call_of_leg(const void *leg)
 {
-    return ((const struct history_leg *)legs)[i].call.v;
+    return ((const struct history_leg *)leg)->call.v;
 }
 
-static uint64_t origin_of_leg(const void *legs, size_t i)
+static uint64_t origin_of_leg(const void *leg)
 {
-    return ((const struct history_leg *)legs)[i].moved_from.v;
+    return ((const struct history_leg *)leg)->moved_from.v;
 }
 
-static uint64_t call_of_row(const void *rows, size_t i)
+static uint64_t call_of_row(const void *row)
 {
-    return ((const struct history_row *)rows)[i].call.v;
+    return ((const struct history_row *)row)->call.v;
 }
 
 void history_index_make(struct history *h)
 {
     const struct {
         const void *list;
-        size_t n;
+        size_t n, item_size;
         key_index_key *key;
         struct key_index *index;
-    } all[] = {{h->events, h->events_n, call_of, &h->index.by_call},
-               {h->events, h->events_n, device_of, &h->index.by_device},
-               {h->events, h->events_n, proc_key_of, &h->index.by_proc},
-               {h->events, h->events_n, value_of, &h->index.by_value},
-               {h->legs, h->legs_n, call_of_leg, &h->index.legs_by_call},
-               {h->legs, h->legs_n, origin_of_leg, &h->index.legs_by_origin},
-               {h->rows, h->rows_n, call_of_row, &h->index.rows_by_call}};
+    } all[] = {{h->events, h->events_n, sizeof h->events[0], call_of, &h->index.by_call},
+               {h->events, h->events_n, sizeof h->events[0], device_of, &h->index.by_device},
+               {h->events, h->events_n, sizeof h->events[0], proc_key_of, &h->index.by_proc},
+               {h->events, h->events_n, sizeof h->events[0], value_of, &h->index.by_value},
+               {h->legs, h->legs_n, sizeof h->legs[0], call_of_leg, &h->index.legs_by_call},
+               {h->legs, h->legs_n, sizeof h->legs[0], origin_of_leg, &h->index.legs_by_origin},
+               {h->rows, h->rows_n, sizeof h->rows[0], call_of_row, &h->index.rows_by_call}};
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        key_index_make(all[i].list, all[i].n, all[i].key, all[i].index);
+        key_index_make(all[i].list, all[i].n, all[i].item_size, all[i].key, all[i].index);
     }
 
     h->index.lacks_eras = true;
@@ -117,6 +117,65 @@ void history_index_free(struct history_index *index)
     key_index_free(&index->rows_by_call);
 }
 
+struct key_index_row history_call_events(const struct history *h, struct call_id call)
+{
+    return key_index_of(&h->index.by_call, call.v);
+}
+
+struct key_index_row history_device_events(const struct history *h, struct device_id device)
+{
+    return key_index_of(&h->index.by_device, device.v);
+}
+
+struct key_index_row history_agent_events(const struct history *h, struct agent_id agent)
+{
+    return key_index_of(&h->index.by_value, agent.v);
+}
+
+struct key_index_row history_record_events(const struct history *h, int64_t key)
+{
+    return key_index_of(&h->index.by_value, (uint64_t)key);
+}
+
+struct key_index_row history_call_legs(const struct history *h, struct call_id call)
+{
+    return key_index_of(&h->index.legs_by_call, call.v);
+}
+
+struct key_index_row history_legs_moved_from(const struct history *h, struct call_id call)
+{
+    return key_index_of(&h->index.legs_by_origin, call.v);
+}
+
+struct key_index_row history_call_rows(const struct history *h, struct call_id call)
+{
+    return key_index_of(&h->index.rows_by_call, call.v);
+}
+
+struct key_index_row history_since(const struct history *h, struct key_index_row events,
+                                   int64_t from)
+{
+    return key_index_from(events, history_from(h, from));
+}
+
+struct key_index_row history_before(const struct history *h, struct key_index_row events,
+                                    int64_t end)
+{
+    return key_index_before(events, history_from(h, end));
+}
+
+struct key_index_row history_until(const struct history *h, struct key_index_row events,
+                                   int64_t until)
+{
+    return history_before(h, events, history_plus(until, 1));
+}
+
+struct key_index_row history_during(const struct history *h, struct key_index_row events,
+                                    int64_t from, int64_t until)
+{
+    return history_until(h, history_since(h, events, from), until);
+}
+
 struct key_index_row history_events(const struct history *h, enum event_kind kind,
                                     struct proc_id proc)
 {
@@ -126,42 +185,28 @@ struct key_index_row history_events(const struct history *h, enum event_kind kin
 const struct event *history_next(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place)
 {
-    struct key_index_row row = history_events(h, kind, proc);
-    for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
-        if (proc_key_of(h->events, row.at[i]) == proc_key(kind, proc)) {
-            return &h->events[row.at[i]];
-        }
-    }
-    return NULL;
+    return key_index_first(key_index_from(history_events(h, kind, proc), place));
 }
 
 const struct event *history_last(const struct history *h, enum event_kind kind, struct proc_id proc,
                                  size_t place)
 {
-    struct key_index_row row = history_events(h, kind, proc);
-    for (uint32_t i = key_index_before(row, place); i > 0; i--) {
-        if (proc_key_of(h->events, row.at[i - 1]) == proc_key(kind, proc)) {
-            return &h->events[row.at[i - 1]];
-        }
-    }
-    return NULL;
+    return key_index_last(key_index_before(history_events(h, kind, proc), place));
 }
 
 const struct history_leg *history_leg(const struct history *h, struct device_id device,
                                       struct call_id call, int64_t at)
 {
-    const struct key_index_row rows[] = {key_index_of(&h->index.legs_by_call, call.v),
-                                         key_index_of(&h->index.legs_by_origin, call.v)};
+    const struct key_index_row rows[] = {history_call_legs(h, call),
+                                         history_legs_moved_from(h, call)};
     const struct history_leg *found = NULL;
 
     for (size_t k = 0; k < sizeof rows / sizeof rows[0]; k++) {
-        for (uint32_t i = 0; i < rows[k].n; i++) {
-            const struct history_leg *leg = &h->legs[rows[k].at[i]];
-            bool matches = device_id_eq(leg->device, device) &&
-                           (call_id_eq(leg->call, call) || call_id_eq(leg->moved_from, call));
+        LEGS_EACH (leg, rows[k]) {
             bool up =
                 at == HISTORY_FOREVER || (leg->begin_us <= at && (leg->open || leg->end_us >= at));
-            if (matches && up && (found == NULL || leg->begin_us < found->begin_us)) {
+            if (device_id_eq(leg->device, device) && up &&
+                (found == NULL || leg->begin_us < found->begin_us)) {
                 found = leg;
             }
         }

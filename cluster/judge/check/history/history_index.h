@@ -40,8 +40,35 @@ void history_index_make(struct history *h);
 void history_index_outages(struct history *h);
 void history_index_free(struct history_index *index);
 
-/* The index row with the events of a kind that `proc` logged (for PG_GRANTED and NODE_DOWN: that
- * are about `proc`). The row may hold other events too. */
+/* Loops over the events, legs or call records that the functions below find:
+ *
+ *     EVENTS_EACH (e, history_since(h, history_call_events(h, call), at)) { ... } */
+#define EVENTS_EACH(e, row)      KEY_INDEX_EACH(struct event, e, row, key_index_take_first)
+#define EVENTS_EACH_BACK(e, row) KEY_INDEX_EACH(struct event, e, row, key_index_take_last)
+#define LEGS_EACH(leg, row)      KEY_INDEX_EACH(struct history_leg, leg, row, key_index_take_first)
+#define ROWS_EACH(record, row)   KEY_INDEX_EACH(struct history_row, record, row, key_index_take_first)
+
+struct key_index_row history_call_events(const struct history *h, struct call_id call);
+struct key_index_row history_device_events(const struct history *h, struct device_id device);
+/* The AGENT_STATE, AGENT_AFTER, AGENT_LOGOUT and ROUTED events of an agent. */
+struct key_index_row history_agent_events(const struct history *h, struct agent_id agent);
+/* The TCD_WRITTEN and TCD_STORED events of the call record with this key. */
+struct key_index_row history_record_events(const struct history *h, int64_t key);
+struct key_index_row history_call_legs(const struct history *h, struct call_id call);
+struct key_index_row history_legs_moved_from(const struct history *h, struct call_id call);
+struct key_index_row history_call_rows(const struct history *h, struct call_id call);
+
+/* Those of `events` that are within a time. Only history_before leaves out its limit. */
+struct key_index_row history_since(const struct history *h, struct key_index_row events,
+                                   int64_t from);
+struct key_index_row history_before(const struct history *h, struct key_index_row events,
+                                    int64_t end);
+struct key_index_row history_until(const struct history *h, struct key_index_row events,
+                                   int64_t until);
+struct key_index_row history_during(const struct history *h, struct key_index_row events,
+                                    int64_t from, int64_t until);
+
+/* The events of a kind that `proc` logged (for PG_GRANTED and NODE_DOWN: that are about `proc`). */
 struct key_index_row history_events(const struct history *h, enum event_kind kind,
                                     struct proc_id proc);
 /* The first event of that kind, by or about `proc`, at or after index `place` of h->events; or

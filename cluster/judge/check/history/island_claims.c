@@ -29,12 +29,10 @@ static void end_claim(struct history *h, const struct history_span *span, const 
 static void find_claims_of(struct history *h, uint32_t device, uint32_t first)
 {
     struct history_span *span = &h->claims_of[device];
-    const struct key_index_row row = key_index_of(&h->index.by_device, device);
     span->first = first;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->device.v != device || (e->kind != EVENT_CLAIMED && e->kind != EVENT_CLAIM_ENDED)) {
+    EVENTS_EACH (e, history_device_events(h, (struct device_id){device})) {
+        if ((e->kind != EVENT_CLAIMED && e->kind != EVENT_CLAIM_ENDED)) {
             continue;
         }
 

@@ -13,12 +13,18 @@ static uint32_t row_of(const struct key_index *p, uint64_t key)
     return (uint32_t)((key * UINT64_C(0x9e3779b97f4a7c15)) >> (64 - p->rows_2));
 }
 
-void key_index_make(const void *list, size_t n, key_index_key *key, struct key_index *ret_index)
+static const void *item_at(const struct key_index *index, size_t place)
+{
+    return (const char *)index->list + place * index->item_size;
+}
+
+void key_index_make(const void *list, size_t n, size_t item_size, key_index_key *key,
+                    struct key_index *ret_index)
 {
     struct key_index *p = ret_index;
     ASSERT(n < UINT32_MAX);
 
-    *p = (struct key_index){.rows_2 = ROWS_2_MIN};
+    *p = (struct key_index){.list = list, .item_size = item_size, .key = key, .rows_2 = ROWS_2_MIN};
     while ((UINT64_C(1) << p->rows_2) < n / PER_ROW) {
         p->rows_2++;
     }
@@ -30,7 +36,7 @@ void key_index_make(const void *list, size_t n, key_index_key *key, struct key_i
      * once, because it is larger than the cache. */
     uint32_t *places = memory_bytes((n + 1) * sizeof *places); /* 1 + the row; 0: no key */
     for (size_t i = 0; i < n; i++) {
-        const uint64_t k = key(list, i);
+        const uint64_t k = key(item_at(p, i));
         places[i] = k != 0 ? (uint32_t)row_of(p, k) + 1 : 0;
         p->ends[places[i]] += k != 0;
     }
@@ -64,10 +70,11 @@ struct key_index_row key_index_of(const struct key_index *index, uint64_t key)
 
     uint32_t row = row_of(index, key);
     uint32_t begin = row > 0 ? index->ends[row - 1] : 0;
-    return (struct key_index_row){index->all + begin, index->ends[row] - begin};
+    return (struct key_index_row){index, key, index->all + begin, index->ends[row] - begin};
 }
 
-uint32_t key_index_before(struct key_index_row row, size_t place)
+/* How many entries of the row, of any key, come before a position in the list. */
+static uint32_t count_before(struct key_index_row row, size_t place)
 {
     uint32_t low = 0;
     uint32_t high = row.n;
@@ -80,4 +87,60 @@ uint32_t key_index_before(struct key_index_row row, size_t place)
         }
     }
     return low;
+}
+
+struct key_index_row key_index_before(struct key_index_row row, size_t end)
+{
+    row.n = count_before(row, end);
+    return row;
+}
+
+struct key_index_row key_index_from(struct key_index_row row, size_t first)
+{
+    const uint32_t skipped = count_before(row, first);
+    if (skipped > 0) {
+        row.at += skipped;
+        row.n -= skipped;
+    }
+    return row;
+}
+
+struct key_index_row key_index_between(struct key_index_row row, size_t first, size_t end)
+{
+    return key_index_before(key_index_from(row, first), end);
+}
+
+const void *key_index_take_first(struct key_index_row *row)
+{
+    while (row->n > 0) {
+        const void *item = item_at(row->index, row->at[0]);
+        row->at++;
+        row->n--;
+        if (row->index->key(item) == row->key) {
+            return item;
+        }
+    }
+    return NULL;
+}
+
+const void *key_index_take_last(struct key_index_row *row)
+{
+    while (row->n > 0) {
+        row->n--;
+        const void *item = item_at(row->index, row->at[row->n]);
+        if (row->index->key(item) == row->key) {
+            return item;
+        }
+    }
+    return NULL;
+}
+
+const void *key_index_first(struct key_index_row row)
+{
+    return key_index_take_first(&row);
+}
+
+const void *key_index_last(struct key_index_row row)
+{
+    return key_index_take_last(&row);
 }

@@ -63,20 +63,26 @@ static struct history_outage *add(struct finder *f, int64_t from)
     return &h->outages[at];
 }
 
+/* The process of an event that logs the other part of the same cut as `fault`; else none. */
+static uint64_t if_beyond(const struct event *fault, const struct event *e_or_null)
+{
+    const bool beyond = e_or_null != NULL && event_fault_id(e_or_null) == event_fault_id(fault) &&
+                        event_fault_part(e_or_null) != event_fault_part(fault);
+    return beyond ? proc_set_of(e_or_null->peer) : 0;
+}
+
 /* The processes in the other part of the event's fault. The events of one fault follow each
  * other. */
 static uint64_t other_part(const struct history *h, const struct event *fault)
 {
-    const struct key_index_row row = history_events(h, EVENT_FAULT, fault->proc);
-    const uint32_t own = key_index_before(row, (size_t)(fault - h->events));
+    const struct key_index_row faults = history_events(h, EVENT_FAULT, fault->proc);
+    struct key_index_row earlier = key_index_before(faults, (size_t)(fault - h->events));
+    struct key_index_row later = key_index_from(faults, (size_t)(fault - h->events));
     uint64_t others = 0;
 
-    for (uint32_t i = own - min(own, (uint32_t)PROCS_MAX); i < row.n && i < own + PROCS_MAX; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_FAULT && event_fault_id(e) == event_fault_id(fault) &&
-            event_fault_part(e) != event_fault_part(fault)) {
-            others |= proc_set_of(e->peer);
-        }
+    for (uint32_t i = 0; i < PROCS_MAX; i++) {
+        others |= if_beyond(fault, key_index_take_last(&earlier));
+        others |= if_beyond(fault, key_index_take_first(&later));
     }
     return others;
 }
@@ -171,14 +177,11 @@ static int64_t healed_at(const struct history *h, const struct history_outage *o
         return heal->at.us;
     }
 
-    const struct key_index_row row = history_events(h, EVENT_LOOP_LATE, o->proc);
+    const struct key_index_row late = history_events(h, EVENT_LOOP_LATE, o->proc);
     const int64_t half_us = (heal->at.us - o->from) / 2;
 
-    for (uint32_t i = key_index_before(row, history_from(h, o->from + half_us));
-         i < row.n && h->events[row.at[i]].at.us < heal->at.us; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_LOOP_LATE && proc_id_eq(e->proc, o->proc) &&
-            event_loop_late_late(e) >= half_us) {
+    EVENTS_EACH (e, history_during(h, late, o->from + half_us, heal->at.us - 1)) {
+        if (event_loop_late_late(e) >= half_us) {
             return e->at.us;
         }
     }

@@ -347,14 +347,12 @@ static bool synced(const struct history *h, struct proc_id side, int64_t at)
         return false;
     }
 
-    struct key_index_row row = history_events(h, EVENT_LINK_DOWN, side);
-    for (uint32_t i = key_index_before(row, (size_t)(synced - h->events)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    const struct key_index_row events = history_events(h, EVENT_LINK_DOWN, side);
+    EVENTS_EACH (e, key_index_from(events, (size_t)(synced - h->events))) {
         if (e->at.us > at) {
             break;
         }
-        if (e->kind == EVENT_LINK_DOWN && proc_id_eq(e->proc, side) &&
-            strcmp(e->text, "private") == 0) {
+        if (strcmp(e->text, "private") == 0) {
             return false;
         }
     }

@@ -17,12 +17,10 @@ bool sip_history_in_call(const struct history *h, struct call_id call)
         return false;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_call_events(h, call)) {
         const bool hears =
             e->kind == EVENT_MEDIA_BEGIN && sip_history_is(h, event_media_begin_with(e));
-        if (call_id_eq(e->call, call) && (hears || sip_history_is(h, e->device))) {
+        if ((hears || sip_history_is(h, e->device))) {
             return true;
         }
     }
@@ -31,11 +29,13 @@ bool sip_history_in_call(const struct history *h, struct call_id call)
 
 bool sip_history_transferred(const struct history *h, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    if (h->topology->sip_n == 0) {
+        return false;
+    }
+
+    EVENTS_EACH (e, history_call_events(h, call)) {
         if (e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) == KEY_TRANSFER_BLIND &&
-            call_id_eq(e->call, call) && sip_history_is(h, e->device)) {
+            sip_history_is(h, e->device)) {
             return true;
         }
     }
@@ -44,12 +44,14 @@ bool sip_history_transferred(const struct history *h, struct call_id call)
 
 uint64_t sip_history_servers(const struct history *h, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
+    if (h->topology->sip_n == 0) {
+        return 0;
+    }
+
     uint64_t nodes = 0;
-    for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_call_events(h, call)) {
         const bool of_leg = e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE;
-        if (of_leg && call_id_eq(e->call, call) && sip_history_is(h, e->device)) {
+        if (of_leg && sip_history_is(h, e->device)) {
             nodes |= proc_set_of(e->proc);
         }
     }
@@ -82,13 +84,11 @@ uint32_t sip_history_trunk_calls(const struct history *h, int64_t at)
             continue;
         }
 
-        const struct key_index_row row = key_index_of(&h->index.by_device, trunk.v);
-        for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= at; i++) {
-            const struct event *e = &h->events[row.at[i]];
+        EVENTS_EACH (e, history_until(h, history_device_events(h, trunk), at)) {
             const bool counts = e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_END;
 
             /* The calls of a node that has died since have ended without an event. */
-            if (counts && device_id_eq(e->device, trunk) && next_death_us(h, e) > at) {
+            if (counts && next_death_us(h, e) > at) {
                 calls += e->kind == EVENT_CALL_BEGIN ? 1 : -1;
             }
         }
@@ -111,11 +111,9 @@ static void take_leg_event(struct sip_leg *leg, const struct event *e)
 /* Whether a party that had talked was dropped, as in a call with an open consultation. */
 static bool is_talk_dropped(const struct history *h, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (call_id_eq(e->call, call) && e->kind == EVENT_CALL_END &&
-            e->reason == REASON_DROPPED_IN_SETUP && event_call_end_talked(e) > 0) {
+    EVENTS_EACH (e, history_call_events(h, call)) {
+        if (e->kind == EVENT_CALL_END && e->reason == REASON_DROPPED_IN_SETUP &&
+            event_call_end_talked(e) > 0) {
             return true;
         }
     }
@@ -124,17 +122,15 @@ static bool is_talk_dropped(const struct history *h, struct call_id call)
 
 static struct sip_leg leg_of(const struct history *h, const struct event *begin)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, begin->device.v);
+    const struct key_index_row events =
+        key_index_from(history_device_events(h, begin->device), (size_t)(begin - h->events));
     const int64_t death_us = next_death_us(h, begin);
     struct sip_leg leg = {.call = begin->call};
 
-    for (uint32_t i = key_index_before(row, (size_t)(begin - h->events));
-         i < row.n && h->events[row.at[i]].at.us <= death_us; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_until(h, events, death_us)) {
         const bool moves =
             e->kind == EVENT_CALL_STATE && call_id_eq(event_call_state_left(e), leg.call);
-        if (!device_id_eq(e->device, begin->device) || !proc_id_eq(e->proc, begin->proc) ||
-            !(moves || call_id_eq(e->call, leg.call))) {
+        if (!proc_id_eq(e->proc, begin->proc) || !(moves || call_id_eq(e->call, leg.call))) {
             continue;
         }
 

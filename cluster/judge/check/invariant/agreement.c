@@ -31,12 +31,8 @@ static const char *name_of(const struct history *h, struct proc_id node)
 /* Whether the device asked any node for a registration after the one that it has at `at`. */
 static bool asked_again(const struct history *h, struct device_id id, int64_t since, int64_t at)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, id.v);
-
-    for (uint32_t i = key_index_before(row, history_from(h, since + 1));
-         i < row.n && h->events[row.at[i]].at.us <= at; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_REGISTER_SENT && device_id_eq(e->device, id)) {
+    EVENTS_EACH (e, history_during(h, history_device_events(h, id), since + 1, at)) {
+        if (e->kind == EVENT_REGISTER_SENT) {
             return true;
         }
     }

@@ -327,11 +327,9 @@ static bool left_view(const struct history *h, struct proc_id side, struct devic
 static bool was_still_talking(const struct history *h, struct device_id device, uint32_t epoch,
                               int64_t since, int64_t at)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, at + TOLERANCE_PHONE_NEWS_US)); i > 0;
-         i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (!device_id_eq(e->device, device) || e->epoch != epoch) {
+    const struct key_index_row events = history_device_events(h, device);
+    EVENTS_EACH_BACK (e, history_before(h, events, at + TOLERANCE_PHONE_NEWS_US)) {
+        if (e->epoch != epoch) {
             continue;
         }
         if (e->kind == EVENT_TALK_AWAITED || (e->kind == EVENT_TALK_OVER && e->at.us < since)) {

@@ -66,16 +66,14 @@ static bool goes_on(const struct event *routed, const struct event *e)
 /* Returns false if the call went on. */
 static bool find_outcome(const struct history *h, const struct event *routed, struct outcome *ret)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, routed->call.v);
     const size_t first =
         history_from(h, routed->at.us - history_clock_error_us(h, routed->proc, routed->at.us) -
                             history_clock_error_us(h, call_id_owner(routed->call), routed->at.us));
     *ret = (struct outcome){0};
 
-    for (uint32_t i = key_index_before(row, first); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, key_index_from(history_call_events(h, routed->call), first)) {
         const bool hangs_up = e->kind == EVENT_KEY_TAKEN && event_key_taken_key(e) == KEY_HANGUP;
-        if (!call_id_eq(e->call, routed->call) || (e->kind == EVENT_ROUTED && e <= routed)) {
+        if ((e->kind == EVENT_ROUTED && e <= routed)) {
             continue;
         }
         if (goes_on(routed, e)) {
@@ -148,12 +146,10 @@ static void judge_route(const struct history *h, const struct event *routed, str
 /* Whether the call of the record returned from its phone, after it last rang there. */
 static bool has_returned(const struct history *h, const struct event *written)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, written->call.v);
     bool returned = false;
 
-    for (uint32_t i = 0; i < row.n && row.at[i] < index_of(h, written); i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (call_id_eq(e->call, written->call) && device_id_eq(e->device, written->device) &&
+    EVENTS_EACH (e, key_index_before(history_call_events(h, written->call), index_of(h, written))) {
+        if (device_id_eq(e->device, written->device) &&
             (e->kind == EVENT_CALL_RETURNED || event_is_ring(e))) {
             returned = e->kind == EVENT_CALL_RETURNED;
         }
@@ -164,10 +160,9 @@ static bool has_returned(const struct history *h, const struct event *written)
 /* Whether the side had the agent RESERVED. One in wrap-up, or logged out, stays so. */
 static bool was_reserved(const struct history *h, const struct event *written)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, written->device.v);
-    for (uint32_t i = key_index_before(row, index_of(h, written)); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_AGENT_STATE && device_id_eq(e->device, written->device)) {
+    const struct key_index_row events = history_device_events(h, written->device);
+    EVENTS_EACH_BACK (e, key_index_before(events, index_of(h, written))) {
+        if (e->kind == EVENT_AGENT_STATE) {
             return proc_id_eq(e->proc, written->proc) &&
                    event_agent_state_state(e) == AGENT_STATE_RESERVED;
         }
@@ -212,16 +207,10 @@ static const char *why_unknown(const struct history *h, const struct event *shar
 /* A call is a case if its phone registers anew before any node has found it to be over. */
 static void judge_talk(const struct history *h, const struct event *shared, struct tally *t)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, shared->device.v);
     const struct event *acked = NULL;
     const struct event *ring = NULL;
 
-    for (uint32_t i = key_index_before(row, index_of(h, shared)); i < row.n && ring == NULL; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, shared->device)) {
-            continue;
-        }
-
+    EVENTS_EACH (e, key_index_from(history_device_events(h, shared->device), index_of(h, shared))) {
         if (e->kind == EVENT_TALK_OVER &&
             event_talk_over_dialog(e) == event_talk_shared_dialog(shared)) {
             break;
@@ -230,6 +219,7 @@ static void judge_talk(const struct history *h, const struct event *shared, stru
             acked = e;
         } else if (event_is_ring(e) && acked != NULL && proc_id_eq(e->proc, acked->proc)) {
             ring = e;
+            break;
         }
     }
     if (acked == NULL || !history_covers(h, (ring != NULL ? ring : acked)->at.us)) {

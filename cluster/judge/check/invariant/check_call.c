@@ -26,7 +26,6 @@ static uint32_t faults_of_media(const struct history *h)
 static int64_t listened_after(const struct history *h, const struct history_leg *leg,
                               int64_t left_us)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
     const int64_t beyond_us = leg->gap_us - h->topology->timers.media_lost_after.us;
     if (beyond_us >= 0 &&
         beyond_us <= check_call_pause_max(h) + standstill_us(h, left_us, leg->end_us)) {
@@ -34,10 +33,8 @@ static int64_t listened_after(const struct history *h, const struct history_leg 
     }
 
     int64_t until = left_us;
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < leg->end_us; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_MEDIA_BEGIN && call_id_eq(e->call, leg->call) &&
-            device_id_eq(e->device, leg->device)) {
+    EVENTS_EACH (e, history_before(h, history_call_events(h, leg->call), leg->end_us)) {
+        if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(e->device, leg->device)) {
             until = e->at.us;
         }
     }
@@ -49,20 +46,15 @@ static int64_t listened_after(const struct history *h, const struct history_leg 
 static int64_t silence_after_hangup(const struct history *h, const struct history_leg *leg)
 {
     int64_t longest = 0;
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *other = &h->legs[legs.at[i]];
-        if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device) &&
-            !other->open && other->end_us < leg->end_us) {
+    LEGS_EACH (other, history_call_legs(h, leg->call)) {
+        if (!device_id_eq(other->device, leg->device) && !other->open &&
+            other->end_us < leg->end_us) {
             longest = max(longest, listened_after(h, leg, other->end_us));
         }
     }
 
-    struct key_index_row events = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < events.n && h->events[events.at[i]].at.us < leg->end_us; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_CALL_END && call_id_eq(e->call, leg->call) &&
-            !device_id_eq(e->device, leg->device)) {
+    EVENTS_EACH (e, history_before(h, history_call_events(h, leg->call), leg->end_us)) {
+        if (e->kind == EVENT_CALL_END && !device_id_eq(e->device, leg->device)) {
             longest = max(longest, listened_after(h, leg, e->at.us));
         }
     }
@@ -73,10 +65,8 @@ static int64_t silence_after_hangup(const struct history *h, const struct histor
 /* Whether a leg moved from call `from` into call `to`. */
 static bool moved_into(const struct history *h, struct call_id from, struct call_id to)
 {
-    struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (call_id_eq(leg->moved_from, from) && call_id_eq(leg->call, to)) {
+    LEGS_EACH (leg, history_legs_moved_from(h, from)) {
+        if (call_id_eq(leg->call, to)) {
             return true;
         }
     }
@@ -88,13 +78,7 @@ static bool moved_into(const struct history *h, struct call_id from, struct call
 static int64_t silence_of_third(const struct history *h, const struct history_leg *leg)
 {
     int64_t since = leg->end_us;
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *here = &h->legs[legs.at[i]];
-        if (!call_id_eq(here->call, leg->call)) {
-            continue;
-        }
-
+    LEGS_EACH (here, history_call_legs(h, leg->call)) {
         for (uint32_t k = history_legs(h, here->device, leg->end_us); k > 0; k--) {
             uint32_t place = h->legs_of[here->device.v].first + k - 1;
             const struct history_leg *back = &h->legs[h->leg_index[place]];
@@ -119,10 +103,8 @@ static bool never_connected(const struct history *h, const struct history_leg *l
 {
     bool known = false;
     bool spoke = false;
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *other = &h->legs[legs.at[i]];
-        if (call_id_eq(other->call, leg->call) && !device_id_eq(other->device, leg->device)) {
+    LEGS_EACH (other, history_call_legs(h, leg->call)) {
+        if (!device_id_eq(other->device, leg->device)) {
             known = true;
             spoke = spoke || other->answer_us != 0 || other->open;
         }
@@ -134,12 +116,8 @@ static bool never_connected(const struct history *h, const struct history_leg *l
 static bool began_media(const struct history *h, struct device_id device, struct device_id other,
                         int64_t from, int64_t until)
 {
-    struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, from));
-         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(e->device, device) &&
-            device_id_eq(event_media_begin_with(e), other)) {
+    EVENTS_EACH (e, history_during(h, history_device_events(h, device), from, until)) {
+        if (e->kind == EVENT_MEDIA_BEGIN && device_id_eq(event_media_begin_with(e), other)) {
             return true;
         }
     }
@@ -156,10 +134,12 @@ static struct proc_id server_of(const struct history *h, struct device_id device
  * After a cut or a hang, a node reads dial requests whose phones have given it up since. */
 static bool caller_had_left(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n && leg->incoming; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_MEDIA_BEGIN || !call_id_eq(e->call, leg->call)) {
+    if (!leg->incoming) {
+        return false;
+    }
+
+    EVENTS_EACH (e, history_call_events(h, leg->call)) {
+        if (e->kind != EVENT_MEDIA_BEGIN) {
             continue;
         }
 
@@ -190,11 +170,8 @@ static bool may_be_silent(const struct history *h, struct proc_id node, int64_t 
 static bool refused_old_owner(const struct history *h, struct device_id device, int64_t from,
                               int64_t until)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, from));
-         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_MESSAGE_REJECTED && device_id_eq(e->device, device) &&
+    EVENTS_EACH (e, history_during(h, history_device_events(h, device), from, until)) {
+        if (e->kind == EVENT_MESSAGE_REJECTED &&
             !proc_id_eq(e->peer, history_server(h, device, e->at.us)) &&
             may_lag(h, e->peer, from, until)) {
             return true;
@@ -207,12 +184,9 @@ static bool refused_old_owner(const struct history *h, struct device_id device, 
  * left its CallManager, or that died, hung or was cut off before it could send the command. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
 {
-    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
-         i < row.n && h->events[row.at[i]].at.us <= leg->end_us; i++) {
-        const struct event *begin = &h->events[row.at[i]];
-        if (begin->kind != EVENT_MEDIA_BEGIN || !call_id_eq(begin->call, leg->call) ||
-            !device_id_eq(begin->device, leg->device)) {
+    const struct key_index_row events = history_call_events(h, leg->call);
+    EVENTS_EACH (begin, history_during(h, events, leg->begin_us, leg->end_us)) {
+        if (begin->kind != EVENT_MEDIA_BEGIN || !device_id_eq(begin->device, leg->device)) {
             continue;
         }
 
@@ -251,16 +225,14 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
 {
     bool asked = false;
     int64_t since = leg->end_us;
-    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
 
-    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        bool other = call_id_eq(e->call, leg->call) && !device_id_eq(e->device, leg->device);
+    EVENTS_EACH (e, history_since(h, history_call_events(h, leg->call), leg->begin_us)) {
+        bool other = !device_id_eq(e->device, leg->device);
         if (e->at.us > leg->end_us) {
             break;
         }
 
-        if (e->kind == EVENT_KEY_TAKEN && call_id_eq(e->call, leg->call)) {
+        if (e->kind == EVENT_KEY_TAKEN) {
             asked = separates_parties(event_key_taken_key(e));
             if (event_key_taken_key(e) == KEY_RETRIEVE) {
                 since = leg->end_us; /* media must flow again */
@@ -287,13 +259,8 @@ static int64_t silence_of_parted(const struct history *h, const struct history_l
  * call, while a fault kept that news from this phone. */
 static int64_t silence_of_moved(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_origin, leg->call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *other = &h->legs[legs.at[i]];
-        const struct key_index_row row = key_index_of(&h->index.by_call, other->call.v);
-
-        for (uint32_t k = 0; k < row.n && call_id_eq(other->moved_from, leg->call); k++) {
-            const struct event *e = &h->events[row.at[k]];
+    LEGS_EACH (other, history_legs_moved_from(h, leg->call)) {
+        EVENTS_EACH (e, history_call_events(h, other->call)) {
             if (e->kind == EVENT_CALL_STATE && call_id_eq(event_call_state_left(e), leg->call) &&
                 may_not_know(h, leg, e->at.us)) {
                 return leg->end_us - e->at.us;
@@ -495,17 +462,14 @@ void check_call_2(const struct history *h, struct check_result *ret)
         }
 
         preserved += history_covers(h, e->at.us);
-        struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
-        for (uint32_t k = key_index_before(row, i + 1); k < row.n; k++) {
-            const struct event *later = &h->events[row.at[k]];
+        EVENTS_EACH (later, key_index_from(history_call_events(h, e->call), i + 1)) {
             if (!device_id_eq(later->device, e->device) || !proc_id_eq(later->proc, e->proc)) {
                 continue;
             }
-            if (later->kind == EVENT_CALL_END && call_id_eq(later->call, e->call)) {
+            if (later->kind == EVENT_CALL_END) {
                 break;
             }
-            if (later->kind == EVENT_CALL_STATE && call_id_eq(later->call, e->call) &&
-                is_feature(event_call_state_leg(later))) {
+            if (later->kind == EVENT_CALL_STATE && is_feature(event_call_state_leg(later))) {
                 (void)check_note(&ret->example, check_example_of(later));
                 bad++;
             }

@@ -42,15 +42,10 @@ struct content {
 /* The leg that began the call, if the call had at most two legs and never changed; else NULL. */
 static const struct history_leg *plain_caller(const struct history *h, struct call_id call)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
     const struct history_leg *caller = NULL;
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (!call_id_eq(leg->call, call)) {
-            continue;
-        }
+    LEGS_EACH (leg, history_call_legs(h, call)) {
         if (leg->transferred || leg->open) {
             return NULL;
         }
@@ -67,9 +62,7 @@ static const struct history_leg *plain_caller(const struct history *h, struct ca
 static bool is_found_late(const struct content *c, const struct history_leg *leg,
                           const struct history_row *row)
 {
-    const struct key_index_row events = key_index_of(&c->h->index.by_call, row->call.v);
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &c->h->events[events.at[i]];
+    EVENTS_EACH (e, history_call_events(c->h, row->call)) {
         if (e->kind == EVENT_LEG_TRACKED && event_record_key(e) == row->key &&
             device_id_eq(e->device, leg->device)) {
             return calm_during(&c->calm, leg->begin_us, e->at.us) == NULL;
@@ -206,12 +199,10 @@ static bool has_wrapup(const struct content *c, const struct history_row *row,
 /* Whether somebody pressed a key so late that the PG and the phone may differ about its effect. */
 static bool has_key_near_end(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
     const size_t from = history_from(h, leg->end_us - TOLERANCE_KEY_US);
 
-    for (uint32_t i = key_index_before(row, from); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_KEY_PRESSED && call_id_eq(e->call, leg->call)) {
+    EVENTS_EACH (e, key_index_from(history_call_events(h, leg->call), from)) {
+        if (e->kind == EVENT_KEY_PRESSED) {
             return true;
         }
     }

@@ -295,11 +295,9 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
 
     size_t place = history_from(h, at);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        struct key_index_row row = history_events(h, EVENT_DRAIN, (struct proc_id){v});
-        for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
-            const struct event *e = &h->events[row.at[i]];
-            if (e->kind == EVENT_DRAIN && e->proc.v == v &&
-                drains_ahead(h, e->device, group, node, e->at.us)) {
+        const struct key_index_row events = history_events(h, EVENT_DRAIN, (struct proc_id){v});
+        EVENTS_EACH (e, key_index_from(events, place)) {
+            if (e->proc.v == v && drains_ahead(h, e->device, group, node, e->at.us)) {
                 last = max(last, history_busy_until(h, e->device, e->at.us));
             }
         }
@@ -589,11 +587,8 @@ static bool too_early(const struct history *h, struct proc_id home, int64_t move
         return true;
     }
 
-    struct key_index_row row = history_events(h, EVENT_SERVICE_START, home);
-    for (uint32_t i = key_index_before(row, from); i < row.n && &h->events[row.at[i]] < end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_SERVICE_START && proc_id_eq(e->proc, home) &&
-            strcmp(e->text, "callmanager") == 0) {
+    EVENTS_EACH (e, key_index_from(history_events(h, EVENT_SERVICE_START, home), from)) {
+        if (e < end && strcmp(e->text, "callmanager") == 0) {
             return true;
         }
     }

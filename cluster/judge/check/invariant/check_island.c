@@ -287,11 +287,9 @@ static bool is_kept(const struct history *h, const struct event *e)
 static bool is_mirror(const struct history *h, size_t place)
 {
     const struct event *e = &h->events[place];
-    const struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
 
-    for (uint32_t i = key_index_before(row, place); i > 0; i--) {
-        const struct event *before = &h->events[row.at[i - 1]];
-        if (before->kind == EVENT_DUPLICATE && device_id_eq(before->device, e->device)) {
+    EVENTS_EACH_BACK (before, key_index_before(history_device_events(h, e->device), place)) {
+        if (before->kind == EVENT_DUPLICATE) {
             return proc_id_eq(before->proc, e->peer) &&
                    event_duplicate_counter(before) == event_duplicate_peer_counter(e);
         }

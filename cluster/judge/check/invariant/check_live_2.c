@@ -210,13 +210,10 @@ static void take_refusals(struct look *l, struct device_id id, const struct devi
                           struct callers *callers)
 {
     const struct history *h = l->h;
-    const struct key_index_row row = key_index_of(&h->index.by_device, id.v);
-    const uint32_t end = key_index_before(row, history_from(h, l->until));
     uint32_t refused = 0;
 
-    for (uint32_t i = key_index_before(row, history_from(h, l->at)); i < end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_KEY_REFUSED && device_id_eq(e->device, id)) {
+    EVENTS_EACH (e, history_during(h, history_device_events(h, id), l->at, l->until - 1)) {
+        if (e->kind == EVENT_KEY_REFUSED) {
             /* A gateway that drains to go home is busy on purpose. */
             refused += event_key_refused_key(e) == KEY_DIAL && e->reason != REASON_BUSY;
         }
@@ -250,11 +247,8 @@ static void judge_callers(struct look *l)
             continue;
         }
 
-        const struct key_index_row row = key_index_of(&h->index.by_device, id.v);
-        const uint32_t end = key_index_before(row, history_from(h, l->until));
-        for (uint32_t i = key_index_before(row, history_from(h, l->from)); i < end; i++) {
-            const struct event *e = &h->events[row.at[i]];
-            if (device_id_eq(e->device, id) && dial_begins(h, e)) {
+        EVENTS_EACH (e, history_during(h, history_device_events(h, id), l->from, l->until - 1)) {
+            if (dial_begins(h, e)) {
                 take_caller(l, e, &gateway, teams, by_device);
             }
         }

@@ -186,12 +186,10 @@ static void note_served(struct queues *q, const struct event *e)
  * Returns that moment, or else `until`. */
 static int64_t first_wait_until(const struct history *h, struct call_id call, int64_t until)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     bool offered = false;
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_ROUTED || !call_id_eq(e->call, call)) {
+    EVENTS_EACH (e, history_before(h, history_call_events(h, call), until)) {
+        if (e->kind != EVENT_ROUTED) {
             continue;
         }
 

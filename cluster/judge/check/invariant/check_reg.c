@@ -94,11 +94,9 @@ static bool died_in_turn(const struct history *h, const struct history_outage *o
 static bool lost_own_events(const struct history *h, size_t ack, struct proc_id node)
 {
     const struct event *e = &h->events[ack];
-    struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
-    for (uint32_t k = key_index_before(row, ack + 1); k > 0; k--) {
-        const struct event *own = &h->events[row.at[k - 1]];
+    EVENTS_EACH_BACK (own, key_index_before(history_device_events(h, e->device), ack + 1)) {
         if (own->kind == EVENT_REGISTER_ACKED && proc_id_eq(own->proc, node) &&
-            own->device.v == e->device.v && own->epoch == e->epoch) {
+            own->epoch == e->epoch) {
             return false;
         }
     }
@@ -301,11 +299,9 @@ static void note_node(const struct history *h, struct fence *f, const struct eve
 static bool asked_since(const struct history *h, size_t i, int64_t since)
 {
     const struct event *ack = &h->events[i];
-    struct key_index_row row = key_index_of(&h->index.by_device, ack->device.v);
-    for (uint32_t k = key_index_before(row, i); k > 0 && h->events[row.at[k - 1]].at.us > since;
-         k--) {
-        const struct event *e = &h->events[row.at[k - 1]];
-        if (e->kind == EVENT_REGISTER_SENT && e->device.v == ack->device.v &&
+    const struct key_index_row events = key_index_before(history_device_events(h, ack->device), i);
+    EVENTS_EACH_BACK (e, history_since(h, events, since + 1)) {
+        if (e->kind == EVENT_REGISTER_SENT &&
             event_register_counter(e) == event_register_counter(ack) &&
             proc_id_eq(e->peer, ack->proc)) {
             return true;

@@ -174,17 +174,11 @@ static int64_t end_applied_us(const struct history *h, const struct event *reset
  * one until that request is decided. */
 static bool may_have_asked_again(const struct history *h, const struct event *reset, int64_t at)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, reset->device.v);
     const int64_t until = at + 2 * history_clock_margin_us(h);
     int64_t granted = -1;
     int64_t asked = 0;
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, reset->device)) {
-            continue;
-        }
-
+    EVENTS_EACH (e, history_until(h, history_device_events(h, reset->device), until)) {
         if (e->kind == EVENT_REGISTER_SENT && proc_id_eq(e->peer, reset->proc)) {
             asked = event_register_counter(e);
         } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch == reset->epoch) {

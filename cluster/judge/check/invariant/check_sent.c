@@ -74,15 +74,13 @@ static bool asks_for(const struct session *s, uint32_t state)
 static void judge_changes(const struct session *s, struct device_id device)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
     const struct event *owed = NULL;
     const struct client_facts_view view = {s->served->proc, device, s->first};
     uint32_t before = client_facts_states_at(h, view); /* the agent's possible states, as bits */
     bool greeted = false, changed = false;
 
-    for (uint32_t i = key_index_before(row, s->first); i < row.n && row.at[i] < s->end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, device) || !proc_id_eq(e->proc, s->served->proc)) {
+    EVENTS_EACH (e, key_index_between(history_device_events(h, device), s->first, s->end)) {
+        if (!proc_id_eq(e->proc, s->served->proc)) {
             continue;
         }
 
@@ -135,12 +133,10 @@ static bool ends_leg(const struct session *s, const struct history_leg *leg, con
 
 static struct news news_of(const struct session *s, const struct history_leg *leg, int64_t until_us)
 {
-    const struct key_index_row row = key_index_of(&s->h->index.by_call, leg->call.v);
     struct news news = {0};
 
-    for (uint32_t i = key_index_before(row, s->first); i < row.n && row.at[i] < s->end; i++) {
-        const struct event *e = &s->h->events[row.at[i]];
-        if (!is_sent(s, e) || !call_id_eq(e->call, leg->call) || e->at.us > until_us) {
+    EVENTS_EACH (e, key_index_between(history_call_events(s->h, leg->call), s->first, s->end)) {
+        if (!is_sent(s, e) || e->at.us > until_us) {
             continue;
         }
 
@@ -160,16 +156,13 @@ static const struct event *next_of_leg(const struct session *s, const struct eve
                                        enum event_kind kind)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+    const struct key_index_row events = history_call_events(h, tracked->call);
 
-    for (uint32_t i = key_index_before(row, (size_t)(tracked - h->events));
-         i < row.n && row.at[i] < s->end; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, key_index_between(events, (size_t)(tracked - h->events), s->end)) {
         if (e->kind != kind || !proc_id_eq(e->proc, tracked->proc) || e->at.us >= s->end_us) {
             continue;
         }
-        if (call_id_eq(e->call, tracked->call) &&
-            event_record_key(e) == event_record_key(tracked)) {
+        if (event_record_key(e) == event_record_key(tracked)) {
             return e;
         }
     }
@@ -279,11 +272,8 @@ static void judge_agent(const struct session *s, struct device_id phone)
         judge_leg(s, &h->legs[h->leg_index[legs.first + i]]);
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_device, phone.v);
-    for (uint32_t i = key_index_before(row, s->first); i < row.n && row.at[i] < s->end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, phone) &&
-            proc_id_eq(e->proc, s->served->proc)) {
+    EVENTS_EACH (e, key_index_between(history_device_events(h, phone), s->first, s->end)) {
+        if (e->kind == EVENT_LEG_TRACKED && proc_id_eq(e->proc, s->served->proc)) {
             judge_tracked(s, e);
         }
     }

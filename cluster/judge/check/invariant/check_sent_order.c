@@ -49,12 +49,10 @@ static bool is_to_same_client(const struct event *e, const struct event *sent)
 /* An event of a call comes after the call's begin, and not after its end. */
 static void judge_begun(const struct history *h, struct check_sent *tally, const struct event *sent)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, sent->call.v);
+    const struct key_index_row events = history_call_events(h, sent->call);
     const size_t standby = client_facts_last(h, EVENT_PG_STANDBY, sent->proc, index_of(h, sent));
 
-    for (uint32_t i = key_index_before(row, index_of(h, sent)); i > 0 && row.at[i - 1] > standby;
-         i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
+    EVENTS_EACH_BACK (e, key_index_between(events, standby + 1, index_of(h, sent))) {
         if (is_to_same_client(e, sent) && event_client_sent_type(e) == BEGIN_CALL) {
             tally->cases.judged++;
             return;
@@ -76,17 +74,14 @@ static void judge_begun(const struct history *h, struct check_sent *tally, const
 static bool is_informed(const struct history *h, const struct event *begin,
                         const struct event *told)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
+    const struct key_index_row events = history_call_events(h, told->call);
     bool earlier = false;
 
-    for (uint32_t i = key_index_before(row, index_of(h, told)); &h->events[row.at[i - 1]] > begin;
-         i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
+    EVENTS_EACH_BACK (e, key_index_between(events, index_of(h, begin) + 1, index_of(h, told))) {
         const bool same_party = device_id_eq(e->device, told->device);
         const bool same_type = e->kind == EVENT_CLIENTS_TOLD &&
                                event_clients_told_type(e) == event_clients_told_type(told);
-        if (same_type && same_party && proc_id_eq(e->proc, told->proc) &&
-            call_id_eq(e->call, told->call)) {
+        if (same_type && same_party && proc_id_eq(e->proc, told->proc)) {
             earlier = true;
         }
 
@@ -106,14 +101,12 @@ static bool is_informed(const struct history *h, const struct event *begin,
 /* When a party leaves a call, each client that knows the call hears of it. */
 static void judge_left(const struct history *h, struct check_sent *tally, const struct event *told)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, told->call.v);
     tally->cases.judged += event_clients_told_sessions(told) > 0;
 
-    for (uint32_t i = 0; &h->events[row.at[i]] < told; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, key_index_before(history_call_events(h, told->call), index_of(h, told))) {
         const bool begins = e->kind == EVENT_CLIENT_SENT &&
                             event_client_sent_type(e) == BEGIN_CALL &&
-                            proc_id_eq(e->proc, told->proc) && call_id_eq(e->call, told->call);
+                            proc_id_eq(e->proc, told->proc);
         if (begins && !is_informed(h, e, told) && asks_until(h, e, told, END_MASK | CLEARED_MASK)) {
             check_sent_blame(h, tally, e, told->device, told->at.us,
                              "it was not sent the end of a call", "");
@@ -128,13 +121,10 @@ static size_t known_until(const struct history *h, const struct event *tracked)
     const size_t first = index_of(h, tracked);
     const struct event *standby = history_next(h, EVENT_PG_STANDBY, tracked->proc, first);
     const size_t end = standby != NULL ? index_of(h, standby) : h->events_n;
-    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
     bool told = false;
 
-    for (uint32_t i = 0; i < row.n && row.at[i] < end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, tracked->call) || !proc_id_eq(e->proc, tracked->proc) ||
-            !device_id_eq(e->device, tracked->device)) {
+    EVENTS_EACH (e, key_index_before(history_call_events(h, tracked->call), end)) {
+        if (!proc_id_eq(e->proc, tracked->proc) || !device_id_eq(e->device, tracked->device)) {
             continue;
         }
 
@@ -143,7 +133,7 @@ static size_t known_until(const struct history *h, const struct event *tracked)
                                       event_clients_told_type(e) == DIVERTED);
         const bool cut = e->kind == EVENT_TCD_WRITTEN && event_tcd_written_partial(e);
         if (e > tracked && (leaves || (cut && told))) {
-            return row.at[i];
+            return index_of(h, e);
         }
         if (e > tracked && (e->kind == EVENT_LEG_TRACKED || e->kind == EVENT_TCD_WRITTEN)) {
             return first;
@@ -155,13 +145,10 @@ static size_t known_until(const struct history *h, const struct event *tracked)
 
 static bool was_greeted(const struct history *h, const struct event *served, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-
-    for (uint32_t i = key_index_before(row, index_of(h, served)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, key_index_from(history_call_events(h, call), index_of(h, served))) {
         const bool to_client = e->kind == EVENT_CLIENT_SENT && proc_id_eq(e->proc, served->proc) &&
                                event_client(e) == event_client(served);
-        if (to_client && event_client_sent_type(e) == BEGIN_CALL && call_id_eq(e->call, call)) {
+        if (to_client && event_client_sent_type(e) == BEGIN_CALL) {
             return true;
         }
     }

@@ -84,12 +84,11 @@ static bool sets_variable_of(const struct history *h, const struct event *set,
 /* Whether the event has a value that nobody set. A switch may lose variables, but invents none. */
 static bool is_invented(const struct history *h, const struct event *sent)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, sent->call.v);
+    const struct key_index_row events = history_call_events(h, sent->call);
     uint32_t hashes[SETTINGS_MAX];
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < row.n && &h->events[row.at[i]] < sent; i++) {
-        const struct event *set = &h->events[row.at[i]];
+    EVENTS_EACH (set, key_index_before(events, (size_t)(sent - h->events))) {
         if (!sets_variable_of(h, set, sent)) {
             continue;
         }
@@ -114,13 +113,12 @@ static bool is_invented(const struct history *h, const struct event *sent)
 void check_sent_variables_judge(const struct history *h, struct check_sent *tally,
                                 const struct event *e)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
+    const struct key_index_row events = history_call_events(h, e->call);
     const char *names[VARIABLES_MAX] = {0};
     uint32_t names_n = 0, digest = 0;
 
     /* The last value of each variable counts. */
-    for (uint32_t i = key_index_before(row, (size_t)(e - h->events)); i > 0; i--) {
-        const struct event *set = &h->events[row.at[i - 1]];
+    EVENTS_EACH_BACK (set, key_index_before(events, (size_t)(e - h->events))) {
         if (!sets_variable_of(h, set, e)) {
             continue;
         }

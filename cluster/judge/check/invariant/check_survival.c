@@ -37,12 +37,8 @@ static bool was_consulting(const struct history *h, const struct history_leg *le
 static bool was_being_changed(const struct history *h, struct call_id call, int64_t since,
                               int64_t until)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = key_index_before(row, history_from(h, since));
-         i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if ((e->kind != EVENT_KEY_PRESSED && e->kind != EVENT_KEY_TAKEN) ||
-            !call_id_eq(e->call, call)) {
+    EVENTS_EACH (e, history_during(h, history_call_events(h, call), since, until)) {
+        if ((e->kind != EVENT_KEY_PRESSED && e->kind != EVENT_KEY_TAKEN)) {
             continue;
         }
 
@@ -60,11 +56,9 @@ static bool has_unlogged_keys(const struct history *h, const struct history_leg 
 {
     const bool is_old = !expected_service_has_revision(h, KEYS_LOGGED_SINCE, leg->end_us);
     const bool real_clients = !h->topology->cti.own_clients.desktops;
-    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *party = &h->legs[row.at[i]];
-        if (call_id_eq(party->call, leg->call) && agent_id_some(party->agent) &&
+    LEGS_EACH (party, history_call_legs(h, leg->call)) {
+        if (agent_id_some(party->agent) &&
             (is_old || (real_clients && topology_driven(h->topology, party->agent)))) {
             return true;
         }
@@ -77,14 +71,12 @@ static bool has_unlogged_keys(const struct history *h, const struct history_leg 
 static bool ended_in_a_talk(const struct history *h, const struct history_leg *leg)
 {
     const int64_t at = leg->end_us;
-    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
     int64_t answered = 0;
     bool accompanied = false;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *party = &h->legs[row.at[i]];
+    LEGS_EACH (party, history_call_legs(h, leg->call)) {
         const bool gone = !party->open && party->end_us < at - TOLERANCE_SETUP_DROP_US;
-        if (!call_id_eq(party->call, leg->call) || party->begin_us > at || gone) {
+        if (party->begin_us > at || gone) {
             continue;
         }
         if (party->answer_us == 0 || party->answer_us > at || was_consulting(h, party, at)) {

@@ -81,12 +81,9 @@ struct range {
 static bool add_states(const struct history *h, struct proc_id side, struct device_id device,
                        struct range range, int64_t from_us, uint32_t *states)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    for (uint32_t i = key_index_before(row, range.end); i > 0 && row.at[i - 1] >= range.first;
-         i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_AGENT_STATE && proc_id_eq(e->proc, side) &&
-            device_id_eq(e->device, device)) {
+    const struct key_index_row events = history_device_events(h, device);
+    EVENTS_EACH_BACK (e, key_index_between(events, range.first, range.end)) {
+        if (e->kind == EVENT_AGENT_STATE && proc_id_eq(e->proc, side)) {
             *states |= history_is_trimmed(h, e->at.us) ? ANY_STATE : 1u << client_facts_state(e);
             if (e->at.us < from_us) {
                 return true;

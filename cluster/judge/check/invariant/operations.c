@@ -252,15 +252,16 @@ static void merge(const struct history *h, struct operations *l)
 /* Whether a request from before the cut may still take effect. */
 static bool was_registering(const struct history *h, uint32_t device)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device);
     bool pending = false;
 
-    for (uint32_t i = 0; i < row.n && history_is_trimmed(h, h->events[row.at[i]].at.us); i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->device.v == device && e->kind == EVENT_REGISTERED) {
+    EVENTS_EACH (e, history_device_events(h, (struct device_id){device})) {
+        if (!history_is_trimmed(h, e->at.us)) {
+            break;
+        }
+
+        if (e->kind == EVENT_REGISTERED) {
             pending = false;
-        } else if (e->device.v == device &&
-                   (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_RESTORE_SENT)) {
+        } else if (e->kind == EVENT_REGISTER_SENT || e->kind == EVENT_RESTORE_SENT) {
             pending = true;
         }
     }

@@ -27,11 +27,7 @@ bool service_skip(struct service_judge *s, enum excuse why)
 struct key_index_row service_events_of(const struct history *h, struct device_id device,
                                        int64_t from, int64_t until)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-    const uint32_t first = key_index_before(row, history_from(h, from));
-    const uint32_t end = key_index_before(row, history_from(h, until + 1));
-    return first < end ? (struct key_index_row){row.at + first, end - first}
-                       : (struct key_index_row){.n = 0};
+    return history_during(h, history_device_events(h, device), from, until);
 }
 
 bool service_is_release(const struct event *e)
@@ -53,10 +49,8 @@ bool service_is_simulated(const struct history *h, struct device_id device, int6
         return false;
     }
 
-    const struct key_index_row row = service_events_of(h, device, from, until);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_PHONE_TAKEN && device_id_eq(e->device, device)) {
+    EVENTS_EACH (e, service_events_of(h, device, from, until)) {
+        if (e->kind == EVENT_PHONE_TAKEN) {
             return false;
         }
     }
@@ -108,14 +102,12 @@ enum excuse service_call_excuse(const struct calm *calm, struct call_id call, in
         return EXCUSE_OUTSIDER;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     int64_t begin = 0;
     bool dialled = false;
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_until(h, history_call_events(h, call), until)) {
         const enum acts_change change = acts_change_of(h, e);
-        if (!call_id_eq(e->call, call) || change == ACTS_NO_CHANGE) {
+        if (change == ACTS_NO_CHANGE) {
             continue;
         }
 

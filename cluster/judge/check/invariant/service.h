@@ -27,7 +27,7 @@ __attribute__((format(printf, 4, 5))) void service_fail(struct service_judge *s,
 /* Count the case as excused, and return true; EXCUSE_NONE only returns false. */
 bool service_skip(struct service_judge *s, enum excuse why);
 
-/* The events of a device in from..until. The row may hold those of other devices too. */
+/* The events of a device in from..until. */
 struct key_index_row service_events_of(const struct history *h, struct device_id device,
                                        int64_t from, int64_t until);
 /* Whether a leg ends with `e` because a party hung up, or nobody answered. */

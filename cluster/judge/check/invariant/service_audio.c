@@ -22,13 +22,11 @@ static struct start look_at_start(const struct history *h, const struct event *c
 {
     const int64_t at = connected->at.us;
     const int64_t until = at + check_call_pause_max(h);
-    const struct key_index_row row = key_index_of(&h->index.by_call, connected->call.v);
     struct start s = {.released = false};
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_until(h, history_call_events(h, connected->call), until)) {
         const bool own = device_id_eq(e->device, connected->device);
-        if (!call_id_eq(e->call, connected->call) || history_kind(h, e->proc) != PROC_FLEET) {
+        if (history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
 
@@ -48,12 +46,9 @@ static struct start look_at_start(const struct history *h, const struct event *c
  * its next leg before the stream ends, and the fleet counts the stream for that one. */
 static bool has_received(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *own = &h->legs[row.at[i]];
+    LEGS_EACH (own, history_call_legs(h, leg->call)) {
         const bool counts = own == leg || (leg->transferred && own->begin_us >= leg->end_us);
-        if (counts && call_id_eq(own->call, leg->call) && device_id_eq(own->device, leg->device) &&
-            own->received > 0) {
+        if (counts && device_id_eq(own->device, leg->device) && own->received > 0) {
             return true;
         }
     }
@@ -130,12 +125,10 @@ struct streams {
 
 static struct streams streams_until(const struct history *h, const struct event *end)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, end->call.v);
     struct streams s = {.open = 0};
 
-    for (uint32_t i = 0; i < row.n && &h->events[row.at[i]] <= end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, end->call) || !device_id_eq(e->device, end->device)) {
+    EVENTS_EACH (e, history_call_events(h, end->call)) {
+        if (e > end || !device_id_eq(e->device, end->device)) {
             continue;
         }
 

@@ -28,13 +28,11 @@ static bool has_act_of(const struct service_judge *s, struct device_id party, co
 {
     const struct history *h = s->h;
     const int64_t from = e->at.us - TOLERANCE_KEY_US - s->margin_us;
-    const struct key_index_row row = service_events_of(h, party, from, e->at.us + s->margin_us);
     const bool any_call = party.v <= h->topology->phones_n || change == ACTS_DIALS;
 
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *act = &h->events[row.at[i - 1]];
-        if (acts_is_act(act) && device_id_eq(act->device, party) &&
-            (any_call || call_id_eq(act->call, e->call)) && explains(act, e, change)) {
+    EVENTS_EACH_BACK (act, service_events_of(h, party, from, e->at.us + s->margin_us)) {
+        if (acts_is_act(act) && (any_call || call_id_eq(act->call, e->call)) &&
+            explains(act, e, change)) {
             return true;
         }
     }
@@ -44,16 +42,14 @@ static bool has_act_of(const struct service_judge *s, struct device_id party, co
 static bool has_act(const struct service_judge *s, const struct event *e, enum acts_change change)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_call, e->call.v);
     struct device_id asked = e->device;
     if (has_act_of(s, asked, e, change)) {
         return true;
     }
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= e->at.us + s->margin_us; i++) {
-        const struct event *of = &h->events[row.at[i]];
+    EVENTS_EACH (of, history_until(h, history_call_events(h, e->call), e->at.us + s->margin_us)) {
         const bool is_party = acts_is_act(of) || acts_change_of(h, of) != ACTS_NO_CHANGE;
-        if (!call_id_eq(of->call, e->call) || !is_party || device_id_eq(of->device, asked)) {
+        if (!is_party || device_id_eq(of->device, asked)) {
             continue;
         }
 
@@ -103,14 +99,11 @@ static void note_wait(const struct history *h, const struct event *e, const stru
 static struct wait wait_at(const struct service_judge *s, const struct event *at)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_call, at->call.v);
     const int64_t until = at->at.us + s->margin_us + TOLERANCE_TRANSIT_US;
     struct wait w = {.waits = false};
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        if (call_id_eq(h->events[row.at[i]].call, at->call)) {
-            note_wait(h, &h->events[row.at[i]], at, &w);
-        }
+    EVENTS_EACH (e, history_until(h, history_call_events(h, at->call), until)) {
+        note_wait(h, e, at, &w);
     }
     return w;
 }
@@ -124,12 +117,9 @@ static const struct event *unanswered_ring(const struct history *h, const struct
         return NULL;
     }
 
-    const struct key_index_row row = service_events_of(h, end->device, from, end->at.us);
-    for (uint32_t i = row.n; i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
+    EVENTS_EACH_BACK (e, service_events_of(h, end->device, from, end->at.us)) {
         const enum acts_change change = acts_change_of(h, e);
-        if (e < end && device_id_eq(e->device, end->device) && change != ACTS_NO_CHANGE &&
-            change != ACTS_MUTES) {
+        if (e < end && change != ACTS_NO_CHANGE && change != ACTS_MUTES) {
             return change == ACTS_RINGS ? e : NULL;
         }
     }
@@ -158,15 +148,11 @@ static bool take_kept_caller(struct service_judge *s, const struct event *dial)
 {
     const struct history *h = s->h;
     const int64_t bound_us = h->topology->timers.live_bound.us;
-    const struct key_index_row row =
-        service_events_of(h, dial->device, dial->at.us - bound_us, dial->at.us);
     int64_t first_leaves = HISTORY_FOREVER;
     uint32_t first = 0;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_CALLER_KEPT || !device_id_eq(e->device, dial->device) ||
-            s->redialled[row.at[i]]) {
+    EVENTS_EACH (e, service_events_of(h, dial->device, dial->at.us - bound_us, dial->at.us)) {
+        if (e->kind != EVENT_CALLER_KEPT || s->redialled[e - h->events]) {
             continue;
         }
 
@@ -175,7 +161,7 @@ static bool take_kept_caller(struct service_judge *s, const struct event *dial)
                                TOLERANCE_KEY_US;
         if (dial->at.us <= leaves && leaves < first_leaves) {
             first_leaves = leaves;
-            first = row.at[i];
+            first = (uint32_t)(e - h->events);
         }
     }
 

@@ -109,11 +109,8 @@ static void judge_cause(struct service_judge *s, const struct desk *d, const str
     bool caused = ends_reservation(d, shows);
 
     /* The desktop may hear of a change before the phone does. */
-    const struct key_index_row row =
-        events_near(s->h, shows, TOLERANCE_CALL_NEWS_US, TOLERANCE_KEY_US);
-    for (uint32_t i = 0; i < row.n && !caused; i++) {
-        const struct event *e = &s->h->events[row.at[i]];
-        caused = device_id_eq(e->device, shows->device) && explains(s->h, e, d->shown, state);
+    EVENTS_EACH (e, events_near(s->h, shows, TOLERANCE_CALL_NEWS_US, TOLERANCE_KEY_US)) {
+        caused = caused || explains(s->h, e, d->shown, state);
     }
 
     if (caused) {
@@ -147,18 +144,13 @@ static bool crosses(const struct history *h, const struct event *e, const struct
 static void judge_effect(struct service_judge *s, const struct desk *d, const struct event *cause,
                          const struct acts_desktop_row *due)
 {
-    const struct key_index_row row =
-        events_near(s->h, cause, TOLERANCE_KEY_US, TOLERANCE_CALL_NEWS_US);
     bool shown = has_state(due->shows, d->shown);
     bool crossed = false;
 
-    for (uint32_t i = 0; i < row.n && !shown; i++) {
-        const struct event *e = &s->h->events[row.at[i]];
-        if (device_id_eq(e->device, cause->device)) {
-            shown = e->kind == EVENT_DESKTOP_STATE &&
-                    has_state(due->shows, event_desktop_state_state(e));
-            crossed = crossed || crosses(s->h, e, cause);
-        }
+    EVENTS_EACH (e, events_near(s->h, cause, TOLERANCE_KEY_US, TOLERANCE_CALL_NEWS_US)) {
+        shown = shown || (e->kind == EVENT_DESKTOP_STATE &&
+                          has_state(due->shows, event_desktop_state_state(e)));
+        crossed = crossed || crosses(s->h, e, cause);
     }
 
     if (shown) {
@@ -221,12 +213,10 @@ static void note(const struct history *h, struct desk *d, const struct event *e)
 static void judge_agent(struct service_judge *s, const struct topology_agent *agent)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_device, agent->phone.v);
     struct desk d = {.agent = agent};
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, agent->phone) || history_kind(h, e->proc) != PROC_FLEET) {
+    EVENTS_EACH (e, history_device_events(h, agent->phone)) {
+        if (history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
         if (!incarnation_eq(d.life, e->incarnation)) {

@@ -39,14 +39,12 @@ static struct around look_around(const struct service_judge *s, const struct eve
                                  int64_t until)
 {
     const struct history *h = s->h;
-    const struct key_index_row row = key_index_of(&h->index.by_call, act->call.v);
     const int64_t after = act->at.us - s->margin_us;
     struct around a = {.state = LEG_IDLE};
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_until(h, history_call_events(h, act->call), until)) {
         const bool own = device_id_eq(e->device, act->device);
-        if (!call_id_eq(e->call, act->call) || history_kind(h, e->proc) != PROC_FLEET) {
+        if (history_kind(h, e->proc) != PROC_FLEET) {
             continue;
         }
 
@@ -75,14 +73,12 @@ static enum excuse find_leg(const struct service_judge *s, const struct calm_per
 {
     const struct history *h = s->h;
     const int64_t at = act->at.us;
-    const struct key_index_row row = key_index_of(&h->index.legs_by_call, act->call.v);
     uint32_t parties = 0;
     *ret_leg = NULL;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *leg = &h->legs[row.at[i]];
+    LEGS_EACH (leg, history_call_legs(h, act->call)) {
         const bool joins_later = call_id_some(leg->moved_from) && event_key_completes(act);
-        if (!call_id_eq(leg->call, act->call) || !is_up(leg, at) || joins_later) {
+        if (!is_up(leg, at) || joins_later) {
             continue;
         }
 
@@ -177,12 +173,10 @@ static void judge_dial(struct service_judge *s, const struct calm_period *p,
         return;
     }
 
-    const struct key_index_row row = service_events_of(h, act->device, act->at.us, due);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, service_events_of(h, act->device, act->at.us, due)) {
         const bool leaves =
             e->kind == EVENT_PERSON_ACTED && event_key(e) == KEY_HANGUP && !call_id_some(e->call);
-        if (!device_id_eq(e->device, act->device) || e <= act) {
+        if (e <= act) {
             continue;
         }
 

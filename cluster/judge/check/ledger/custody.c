@@ -131,10 +131,11 @@ static int64_t blocked_since(const struct history *h, struct proc_id side)
  * record again much later, and the logger then reports that it has the record. */
 static bool was_stored_before_cut(const struct history *h, const struct event *written)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, written->call.v);
+    if (h->part.cut_us == 0) {
+        return false;
+    }
 
-    for (uint32_t i = 0; i < events.n && h->part.cut_us != 0; i++) {
-        const struct event *e = &h->events[events.at[i]];
+    EVENTS_EACH (e, history_call_events(h, written->call)) {
         if (e->kind == EVENT_TCD_DUPLICATE &&
             event_tcd_duplicate_key(e) == event_tcd_written_key(written)) {
             return true;
@@ -164,14 +165,11 @@ static void add_missing(const struct history *h, struct proc_id side, const stru
                         size_t rows_n, struct missing *missing)
 {
     const uint32_t pair = topology_proc_of(h->topology, side)->pair;
-    const struct key_index_row events = history_events(h, EVENT_TCD_WRITTEN, side);
     const int64_t due_us = due_until(history_ending(h), side);
     int64_t blocked_us = INT64_MIN; /* found only if a record is awaited */
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_WRITTEN || !proc_id_eq(e->proc, side) ||
-            !history_covers(h, e->at.us)) {
+    EVENTS_EACH (e, history_events(h, EVENT_TCD_WRITTEN, side)) {
+        if (!history_covers(h, e->at.us)) {
             continue;
         }
 
@@ -223,10 +221,7 @@ static bool is_as_written(const struct history *h, const struct history_row *row
 /* Whether a logger got a second record under the row's key. */
 static bool came_twice(const struct history *h, const struct history_row *row)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
-
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
         const bool other = e->kind == EVENT_TCD_STORED && strcmp(e->text, row->hash) != 0;
         if ((e->kind == EVENT_TCD_DUPLICATE || other) && event_record_key(e) == row->key) {
             return true;
@@ -255,14 +250,11 @@ static bool may_be_the_peers(const struct history *h, const struct history_row *
 /* Whether the row differs from what each side wrote under its key. */
 static bool is_altered(const struct history *h, const struct history_row *row)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
     const struct event *written = NULL;
     bool by_both = false;
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_WRITTEN || event_tcd_written_key(e) != row->key ||
-            history_kind(h, e->proc) != PROC_PG ||
+    EVENTS_EACH (e, history_record_events(h, row->key)) {
+        if (e->kind != EVENT_TCD_WRITTEN || history_kind(h, e->proc) != PROC_PG ||
             topology_proc_of(h->topology, e->proc)->pair != row->pair) {
             continue;
         }

@@ -41,13 +41,10 @@ static int by_content_and_time(const void *a, const void *b)
 static uint32_t returns_of(const struct history *h, const struct history_row *row)
 {
     const struct device_id phone = topology_number(h->topology, row->instrument);
-    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     uint32_t n = 0;
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        n += e->kind == EVENT_CALL_RETURNED && call_id_eq(e->call, row->call) &&
-             device_id_eq(e->device, phone);
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
+        n += e->kind == EVENT_CALL_RETURNED && device_id_eq(e->device, phone);
     }
     return n;
 }

@@ -33,11 +33,9 @@ int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg 
         return leg->end_us;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_value, leg->agent.v);
     bool works = false;
-    for (uint32_t i = key_index_before(row, history_from(h, leg->answer_us)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_AGENT_STATE || !agent_id_eq(event_agent(e), leg->agent)) {
+    EVENTS_EACH (e, history_since(h, history_agent_events(h, leg->agent), leg->answer_us)) {
+        if (e->kind != EVENT_AGENT_STATE) {
             continue;
         }
 
@@ -151,13 +149,11 @@ static bool was_routed(const struct history *h, const struct expect_leg *what,
                        struct agent_id agent, int64_t by)
 {
     const struct history_leg *leg = what->leg;
-    struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = key_index_before(row, history_from(h, what->begin_us)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_since(h, history_call_events(h, leg->call), what->begin_us)) {
         if (e->at.us > by) {
             return false;
         }
-        if (e->kind != EVENT_ROUTED || !call_id_eq(e->call, leg->call)) {
+        if (e->kind != EVENT_ROUTED) {
             continue;
         }
 
@@ -197,16 +193,10 @@ static void note_ring(const struct history *h, struct expect_leg *what, struct a
  * before: the PG had asked for another route since, and the ring was dropped. */
 static bool rang_for_withdrawn_offer(const struct history *h, const struct history_leg *ring)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, ring->call.v);
     bool routed = false;
     bool asked_again = false;
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < ring->begin_us; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, ring->call)) {
-            continue;
-        }
-
+    EVENTS_EACH (e, history_before(h, history_call_events(h, ring->call), ring->begin_us)) {
         if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
             agent_id_eq(event_routed_agent(e), ring->agent)) {
             routed = true;
@@ -228,12 +218,13 @@ static bool rang_at_old_node(const struct history *h, const struct history_leg *
 /* A SIP phone logs no leg, but its node logs that it called the phone. */
 static void note_sip_rings(const struct history *h, struct expect_leg *what)
 {
-    const struct call_id call = what->leg->call;
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n && h->topology->sip_n > 0; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    if (h->topology->sip_n == 0) {
+        return;
+    }
+
+    EVENTS_EACH (e, history_call_events(h, what->leg->call)) {
         const bool rings = e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_RANG;
-        if (!rings || !call_id_eq(e->call, call) || !sip_history_is(h, e->device)) {
+        if (!rings || !sip_history_is(h, e->device)) {
             continue;
         }
 
@@ -261,11 +252,8 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
         what.end_us = leg->answer_us;
     }
 
-    struct key_index_row row = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *other = &h->legs[row.at[i]];
-        if (agent_id_some(other->agent) && other->incoming && call_id_eq(other->call, leg->call) &&
-            !rang_for_withdrawn_offer(h, other)) {
+    LEGS_EACH (other, history_call_legs(h, leg->call)) {
+        if (agent_id_some(other->agent) && other->incoming && !rang_for_withdrawn_offer(h, other)) {
             note_ring(h, &what, other->agent, other->begin_us);
         }
     }
@@ -278,10 +266,8 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
 
 static bool takes_part(const struct history *h, struct call_id call, struct device_id device)
 {
-    const struct key_index_row row = key_index_of(&h->index.legs_by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct history_leg *leg = &h->legs[row.at[i]];
-        if (call_id_eq(leg->call, call) && leg->device.v == device.v) {
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        if (leg->device.v == device.v) {
             return true;
         }
     }
@@ -293,13 +279,12 @@ static bool was_reset(const struct history *h, struct call_id call, int64_t from
 {
     const size_t place = history_from(h, from);
     for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        const struct key_index_row row = history_events(h, EVENT_DUPLICATE, (struct proc_id){v});
-        for (uint32_t i = key_index_before(row, place); i < row.n; i++) {
-            const struct event *e = &h->events[row.at[i]];
+        const struct key_index_row events = history_events(h, EVENT_DUPLICATE, (struct proc_id){v});
+        EVENTS_EACH (e, key_index_from(events, place)) {
             if (e->at.us > until) {
                 break;
             }
-            if (e->kind == EVENT_DUPLICATE && takes_part(h, call, e->device)) {
+            if (takes_part(h, call, e->device)) {
                 return true;
             }
         }
@@ -330,10 +315,11 @@ static bool near_callmanager_fault(const struct history *h, const struct expect_
  * not. */
 static int64_t missed_hangup_us(const struct history *h, const struct expect_leg *what)
 {
-    struct key_index_row row = key_index_of(&h->index.legs_by_call, what->leg->call.v);
-    for (uint32_t i = 0; i < row.n && what->leg->preserved && !what->at_point; i++) {
-        const struct history_leg *other = &h->legs[row.at[i]];
+    if (!what->leg->preserved || what->at_point) {
+        return 0;
+    }
 
+    LEGS_EACH (other, history_call_legs(h, what->leg->call)) {
         /* The hang-up of a preserved leg reaches no CallManager. */
         if (other == what->leg || other->reason != REASON_HUNG_UP || other->preserved) {
             continue;
@@ -353,12 +339,9 @@ static int64_t missed_hangup_us(const struct history *h, const struct expect_leg
 static bool outlived_hangup(const struct history *h, const struct expect_leg *what)
 {
     const struct call_id call = what->leg->call;
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
 
-    for (uint32_t i = key_index_before(row, history_from(h, what->end_us)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, call) &&
-            device_id_eq(e->device, what->device)) {
+    EVENTS_EACH (e, history_since(h, history_call_events(h, call), what->end_us)) {
+        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, what->device)) {
             return e->at.us - what->end_us < expect_detection_us(h) &&
                    !history_up(h, call_id_owner(call), SERVICE_CALLMANAGER, what->end_us);
         }
@@ -382,10 +365,8 @@ static bool end_is_open(const struct history *h, const struct expect_leg *what)
 /* Whether a PG asked for a route for the call after the caller had hung up. */
 static bool was_offered_too_late(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = key_index_before(row, history_from(h, leg->end_us)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_ROUTE_REQUESTED && call_id_eq(e->call, leg->call)) {
+    EVENTS_EACH (e, history_since(h, history_call_events(h, leg->call), leg->end_us)) {
+        if (e->kind == EVENT_ROUTE_REQUESTED) {
             return true;
         }
     }

@@ -35,13 +35,11 @@ uint64_t expect_queue_rows(const struct history *h, struct expect_leg *what, uin
         return expect_rows(h, what, ret_exact);
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, what->leg->call.v);
     uint64_t set = EXPECT_BIT(0, 0);
     *ret_exact = set;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_CALL_RETURNED || !call_id_eq(e->call, what->leg->call) ||
+    EVENTS_EACH (e, history_call_events(h, what->leg->call)) {
+        if (e->kind != EVENT_CALL_RETURNED ||
             !device_id_eq(event_call_returned_point(e), what->device)) {
             continue;
         }

@@ -115,11 +115,9 @@ static bool was_found_early(const struct history *h, const struct expect_leg *wh
         return early == EXPECT_EARLY_ALWAYS;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_device, what->device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, w->seen_from));
-         i < row.n && h->events[row.at[i]].at.us <= w->until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, what->device) &&
+    const struct key_index_row events = history_device_events(h, what->device);
+    EVENTS_EACH (e, history_during(h, events, w->seen_from, w->until)) {
+        if (e->kind == EVENT_LEG_TRACKED &&
             (call_id_eq(e->call, what->leg->call) || call_id_eq(e->call, what->leg->moved_from))) {
             return true;
         }

@@ -231,14 +231,8 @@ static struct leg_times leg_times_of(const struct history *h, const struct histo
     const bool at_point = is_route_point(h, row->instrument);
     struct device_id device = {0}; /* the record's phone, or the caller of its route point */
     struct leg_times leg_times = {HISTORY_FOREVER, 0};
-    struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
         struct device_info info;
-        if (!call_id_eq(e->call, row->call)) {
-            continue;
-        }
-
         leg_times.first = min(leg_times.first, e->at.us);
         if (history_kind(h, e->proc) != PROC_FLEET ||
             !topology_device(h->topology, e->device, &info)) {
@@ -507,13 +501,10 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
 static enum ledger_class foreign_class(const struct history *h, const struct history_row *row)
 {
     const struct device_id device = topology_number(h->topology, row->instrument);
-    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     bool continued = false;
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_STORED || !call_id_eq(e->call, row->call) ||
-            !device_id_eq(e->device, device)) {
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
+        if (e->kind != EVENT_TCD_STORED || !device_id_eq(e->device, device)) {
             continue;
         }
 

@@ -35,14 +35,8 @@ static int64_t written_by(const struct history *h, const struct history_leg *leg
 /* Whether the events show that the call began only after `at`. */
 static bool began_after(const struct history *h, struct call_id call, int64_t at)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (call_id_eq(e->call, call)) {
-            return e->at.us > at;
-        }
-    }
-    return false;
+    const struct event *first = key_index_first(history_call_events(h, call));
+    return first != NULL && first->at.us > at;
 }
 
 static enum fit fit(const struct history *h, const struct ledger_entry *entry,
@@ -109,11 +103,9 @@ static bool offer_was_hindered(const struct history *h, struct call_id call, str
 
 static uint32_t rings_of(const struct history *h, struct call_id call, struct device_id phone)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
     uint32_t rings = 0;
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        rings += call_id_eq(leg->call, call) && device_id_eq(leg->device, phone);
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        rings += device_id_eq(leg->device, phone);
     }
     return rings;
 }
@@ -121,12 +113,10 @@ static uint32_t rings_of(const struct history *h, struct call_id call, struct de
 /* The number of complete records with the call and the phone of `row`. */
 static uint32_t wholes_like(const struct history *h, const struct history_row *row)
 {
-    const struct key_index_row rows = key_index_of(&h->index.rows_by_call, row->call.v);
     uint32_t wholes = 0;
-    for (uint32_t i = 0; i < rows.n; i++) {
-        const struct history_row *other = &h->rows[rows.at[i]];
-        wholes += call_id_eq(other->call, row->call) && !other->copy && !other->partial &&
-                  strcmp(other->instrument, row->instrument) == 0;
+    ROWS_EACH (other, history_call_rows(h, row->call)) {
+        wholes +=
+            !other->copy && !other->partial && strcmp(other->instrument, row->instrument) == 0;
     }
     return wholes;
 }
@@ -136,13 +126,15 @@ static uint32_t wholes_like(const struct history *h, const struct history_row *r
 static bool missed_an_offer(const struct history *h, struct device_id phone,
                             const struct history_row *row)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
+    if (!device_id_some(phone)) {
+        return false;
+    }
+
     uint32_t routes = 0, returns = 0;
     bool hindered = false;
 
-    for (uint32_t i = 0; i < events.n && device_id_some(phone); i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (!call_id_eq(e->call, row->call) || !device_id_eq(e->device, phone)) {
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
+        if (!device_id_eq(e->device, phone)) {
             continue;
         }
 
@@ -180,7 +172,7 @@ struct match {
     uint32_t *taken, *taken_by; /* the matched records in order, and the entry of each */
     bool *done;                 /* by call record: it is matched */
     uint32_t taken_n;
-    struct key_index rowless; /* entries without a record, indexed by phone number and by agent */
+    struct key_index by_number, by_agent; /* the legs */
 
     /* The search for one call record. */
     const struct history_row *row;
@@ -231,8 +223,9 @@ static void consider(struct match *m, struct ledger_entry *entry)
 
 static void consider_legs(struct match *m, struct key_index_row legs)
 {
-    for (uint32_t i = 0; i < legs.n; i++) {
-        for (uint32_t k = m->entry_of[legs.at[i]]; k < m->entry_of[legs.at[i] + 1]; k++) {
+    LEGS_EACH (leg, legs) {
+        const uint32_t *entries = &m->entry_of[leg - m->h->legs];
+        for (uint32_t k = entries[0]; k < entries[1]; k++) {
             consider(m, &m->l->entries[k]);
         }
     }
@@ -243,23 +236,14 @@ static uint64_t number_key(const char *number)
     return checksum_bytes(CHECKSUM_BEGIN, number, strlen(number));
 }
 
-static uint64_t rowless_key(const void *match, size_t i)
+static uint64_t number_of_leg(const void *leg)
 {
-    const struct match *m = match;
-    const struct ledger_entry *entry = &m->l->entries[i / 2];
-    const struct history_leg *leg = &m->h->legs[entry->leg];
-    if (entry->rows_n > 0) {
-        return 0;
-    }
-    return i % 2 == 0 ? number_key(leg->number) : leg->agent.v;
+    return number_key(((const struct history_leg *)leg)->number);
 }
 
-static void consider_rowless(struct match *m, uint64_t key)
+static uint64_t agent_of_leg(const void *leg)
 {
-    struct key_index_row row = key_index_of(&m->rowless, key);
-    for (uint32_t i = 0; i < row.n; i++) {
-        consider(m, &m->l->entries[row.at[i] / 2]);
-    }
+    return ((const struct history_leg *)leg)->agent.v;
 }
 
 static struct ledger_entry *best(struct match *m, const struct history_row *row, enum fit least)
@@ -268,11 +252,11 @@ static struct ledger_entry *best(struct match *m, const struct history_row *row,
     m->least = least;
     m->found = NULL;
 
-    consider_legs(m, key_index_of(&m->h->index.legs_by_call, row->call.v));
-    consider_legs(m, key_index_of(&m->h->index.legs_by_origin, row->call.v));
+    consider_legs(m, history_call_legs(m->h, row->call));
+    consider_legs(m, history_legs_moved_from(m->h, row->call));
     if (least < FIT_CALL_AND_PHONE) {
-        consider_rowless(m, number_key(row->instrument));
-        consider_rowless(m, row->instrument[0] == '\0' ? row->agent.v : 0);
+        consider_legs(m, key_index_of(&m->by_number, number_key(row->instrument)));
+        consider_legs(m, key_index_of(&m->by_agent, row->instrument[0] == '\0' ? row->agent.v : 0));
     }
     return m->found;
 }
@@ -347,15 +331,13 @@ static struct ledger_entry *entry_among(const struct match *m, struct key_index_
 {
     struct ledger_entry *found = NULL;
 
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &m->h->legs[legs.at[i]];
-        for (uint32_t k = m->entry_of[legs.at[i]]; k < m->entry_of[legs.at[i] + 1]; k++) {
+    LEGS_EACH (leg, legs) {
+        const uint32_t *entries = &m->entry_of[leg - m->h->legs];
+        for (uint32_t k = entries[0]; k < entries[1]; k++) {
             struct ledger_entry *entry = &m->l->entries[k];
             const struct device_id device =
                 entry->at_route_point ? topology_number(m->h->topology, leg->to) : leg->device;
-            const bool fits =
-                call_id_eq(leg->call, written->call) || call_id_eq(leg->moved_from, written->call);
-            if (fits && device_id_eq(device, written->device) &&
+            if (device_id_eq(device, written->device) &&
                 (found == NULL || entry->rows_n + entry->waits < found->rows_n + found->waits)) {
                 found = entry;
             }
@@ -367,11 +349,10 @@ static struct ledger_entry *entry_among(const struct match *m, struct key_index_
 /* The entry of a record that has no row, or NULL. */
 static struct ledger_entry *entry_of_written(const struct match *m, const struct event *written)
 {
-    const struct history_index *index = &m->h->index;
-    struct ledger_entry *entry =
-        entry_among(m, key_index_of(&index->legs_by_call, written->call.v), written);
+
+    struct ledger_entry *entry = entry_among(m, history_call_legs(m->h, written->call), written);
     if (entry == NULL) {
-        entry = entry_among(m, key_index_of(&index->legs_by_origin, written->call.v), written);
+        entry = entry_among(m, history_legs_moved_from(m->h, written->call), written);
     }
     return entry;
 }
@@ -399,7 +380,8 @@ void match_rows(const struct history *h, const struct event *const *lost, size_t
     find_entries(&m);
     find_legs(&m, FIT_CALL_AND_PHONE);
 
-    key_index_make(&m, 2 * l->entries_n, rowless_key, &m.rowless);
+    key_index_make(h->legs, h->legs_n, sizeof h->legs[0], number_of_leg, &m.by_number);
+    key_index_make(h->legs, h->legs_n, sizeof h->legs[0], agent_of_leg, &m.by_agent);
     find_legs(&m, FIT_PHONE_AND_TIME);
 
     add_unmatched_rows(&m);
@@ -414,7 +396,8 @@ void match_rows(const struct history *h, const struct event *const *lost, size_t
     }
     group_rows(&m);
 
-    key_index_free(&m.rowless);
+    key_index_free(&m.by_number);
+    key_index_free(&m.by_agent);
     free(m.entry_of);
     free(m.taken);
     free(m.taken_by);

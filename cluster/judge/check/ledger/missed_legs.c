@@ -56,11 +56,9 @@ static int64_t tracked_us(const struct history *h, const struct history_leg *leg
     int64_t first = HISTORY_FOREVER;
 
     for (size_t k = 0; k < sizeof calls / sizeof calls[0] && call_id_some(calls[k]); k++) {
-        const struct key_index_row row = key_index_of(&h->index.by_call, calls[k].v);
-        for (uint32_t i = key_index_before(row, max(standby, start)); i < row.n; i++) {
-            const struct event *e = &h->events[row.at[i]];
-            if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, calls[k]) &&
-                device_id_eq(e->device, leg->device) && proc_id_eq(e->proc, active->proc)) {
+        EVENTS_EACH (e, key_index_from(history_call_events(h, calls[k]), max(standby, start))) {
+            if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, leg->device) &&
+                proc_id_eq(e->proc, active->proc)) {
                 first = min(first, e->at.us);
             }
         }
@@ -71,13 +69,11 @@ static int64_t tracked_us(const struct history *h, const struct history_leg *leg
 /* When the leg ended, or its phone lost its CallManager. */
 static int64_t served_until(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, leg->device.v);
     const int64_t end = leg->open ? h->end_us : leg->end_us;
 
-    for (uint32_t i = key_index_before(row, history_from(h, leg->begin_us));
-         i < row.n && h->events[row.at[i]].at.us < end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_DEVICE_LOST && device_id_eq(e->device, leg->device)) {
+    EVENTS_EACH (e,
+                 history_during(h, history_device_events(h, leg->device), leg->begin_us, end - 1)) {
+        if (e->kind == EVENT_DEVICE_LOST) {
             return e->at.us;
         }
     }

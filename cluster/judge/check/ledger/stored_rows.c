@@ -60,11 +60,8 @@ static int by_call(const void *a, const void *b)
 static bool has_moved(const struct history *h, struct device_id device, struct call_id from,
                       struct call_id to)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_origin, from.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (device_id_eq(leg->device, device) && call_id_eq(leg->moved_from, from) &&
-            call_id_eq(leg->call, to)) {
+    LEGS_EACH (leg, history_legs_moved_from(h, from)) {
+        if (device_id_eq(leg->device, device) && call_id_eq(leg->call, to)) {
             return true;
         }
     }
@@ -162,12 +159,10 @@ static bool outlived_its_disk(const struct history *h, const struct place *sorte
 
 static bool has_one_writer(const struct history *h, const struct event *stored)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, stored->call.v);
     uint64_t writers = 0;
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_TCD_WRITTEN && call_id_eq(e->call, stored->call) &&
+    EVENTS_EACH (e, history_call_events(h, stored->call)) {
+        if (e->kind == EVENT_TCD_WRITTEN &&
             event_tcd_written_key(e) == event_tcd_stored_key(stored)) {
             writers |= proc_set_of(e->proc);
         }

@@ -142,12 +142,10 @@ static int64_t left_us(const struct history *h, struct device_id device, struct 
 {
     const struct history_leg *leg = history_leg(h, device, first, HISTORY_FOREVER);
     const struct call_id call = leg != NULL ? leg->call : first;
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     int64_t at = HISTORY_FOREVER;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, call) || !device_id_eq(e->device, device)) {
+    EVENTS_EACH (e, history_call_events(h, call)) {
+        if (!device_id_eq(e->device, device)) {
             continue;
         }
 
@@ -186,11 +184,9 @@ static int64_t ended_us(const struct history *h, const struct event *tracked)
         return max(left_us(h, tracked->device, tracked->call), tracked->at.us);
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
     int64_t last = INT64_MIN;
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (shows_leg(e) && call_id_eq(e->call, tracked->call)) {
+    EVENTS_EACH (e, history_call_events(h, tracked->call)) {
+        if (shows_leg(e)) {
             last = max(last, left_us(h, e->device, e->call));
         }
     }
@@ -205,12 +201,12 @@ static int64_t ended_us(const struct history *h, const struct event *tracked)
 /* Whether the router sent the call on from the leg's route point, by a time. */
 static bool was_sent_on(const struct history *h, const struct event *tracked, int64_t by)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, tracked->call.v);
+    if (!is_route_point(h, tracked->device)) {
+        return false;
+    }
 
-    for (uint32_t i = 0; i < row.n && is_route_point(h, tracked->device); i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-            call_id_eq(e->call, tracked->call) && e->at.us <= by) {
+    EVENTS_EACH (e, history_until(h, history_call_events(h, tracked->call), by)) {
+        if (e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL) {
             return true;
         }
     }
@@ -221,14 +217,11 @@ static bool was_sent_on(const struct history *h, const struct event *tracked, in
  * to track the leg, and before the event `end`. It then holds no leg of that phone. */
 static bool agent_was_free(const struct history *h, const struct event *tracked, size_t end)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
+    const struct key_index_row events = history_device_events(h, tracked->device);
     bool busy = false;
 
-    for (uint32_t i = key_index_before(row, index_of(h, tracked)); i < row.n && row.at[i] < end;
-         i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_AGENT_STATE || !proc_id_eq(e->proc, tracked->proc) ||
-            !device_id_eq(e->device, tracked->device)) {
+    EVENTS_EACH (e, key_index_between(events, index_of(h, tracked), end)) {
+        if (e->kind != EVENT_AGENT_STATE || !proc_id_eq(e->proc, tracked->proc)) {
             continue;
         }
 
@@ -244,12 +237,8 @@ static bool agent_was_free(const struct history *h, const struct event *tracked,
 
 static bool is_in_wrapup(const struct history *h, const struct event *tracked, size_t end)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
-
-    for (uint32_t i = key_index_before(row, end); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
-        if (e->kind == EVENT_AGENT_STATE && proc_id_eq(e->proc, tracked->proc) &&
-            device_id_eq(e->device, tracked->device)) {
+    EVENTS_EACH_BACK (e, key_index_before(history_device_events(h, tracked->device), end)) {
+        if (e->kind == EVENT_AGENT_STATE && proc_id_eq(e->proc, tracked->proc)) {
             const enum agent_state state = event_agent_state_state(e);
             return state != AGENT_STATE_READY && state != AGENT_STATE_NOT_READY &&
                    state != AGENT_STATE_LOGGED_OFF;
@@ -302,13 +291,10 @@ static bool heard_the_end(const struct history *h, const struct event *tracked, 
  * out for a lost phone, or tracked the call anew at a route point that had not sent it on. */
 static bool was_cut(const struct history *h, const struct event *tracked, size_t end)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
+    const struct key_index_row events = history_device_events(h, tracked->device);
 
-    for (uint32_t i = key_index_before(row, index_of(h, tracked) + 1); i < row.n && row.at[i] < end;
-         i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!proc_id_eq(e->proc, tracked->proc) || !device_id_eq(e->device, tracked->device) ||
-            e->at.us == h->events[end - 1].at.us) {
+    EVENTS_EACH (e, key_index_between(events, index_of(h, tracked) + 1, end)) {
+        if (!proc_id_eq(e->proc, tracked->proc) || e->at.us == h->events[end - 1].at.us) {
             continue;
         }
 
@@ -491,13 +477,10 @@ static bool logs_legs(const struct marks *opened, const struct mark *row)
 /* Whether the side that gave out the row's key logged that it tracked this call at this device. */
 static bool is_leg_logged(const struct history *h, const struct history_row *row)
 {
-    const struct key_index_row events = key_index_of(&h->index.by_call, row->call.v);
     const struct device_id device = topology_number(h->topology, row->instrument);
 
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_LEG_TRACKED && call_id_eq(e->call, row->call) &&
-            device_id_eq(e->device, device) &&
+    EVENTS_EACH (e, history_call_events(h, row->call)) {
+        if (e->kind == EVENT_LEG_TRACKED && device_id_eq(e->device, device) &&
             event_leg_tracked_key(e) >> KEY_EPOCH_SHIFT == row->key >> KEY_EPOCH_SHIFT) {
             return true;
         }

@@ -60,13 +60,10 @@ static bool lost_peer(const struct history *h, const struct cut *cut)
 static bool saw_the_end(const struct history *h, const struct cut *cut)
 {
     const struct event *tracked = cut->tracked;
-    const struct key_index_row row = key_index_of(&h->index.by_device, tracked->device.v);
-    const uint32_t end = key_index_before(row, index_of(h, cut->written));
+    const struct key_index_row events = history_device_events(h, tracked->device);
 
-    for (uint32_t i = key_index_before(row, index_of(h, tracked)); i < end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind != EVENT_AGENT_STATE || !proc_id_eq(e->proc, tracked->proc) ||
-            !device_id_eq(e->device, tracked->device)) {
+    EVENTS_EACH (e, key_index_between(events, index_of(h, tracked), index_of(h, cut->written))) {
+        if (e->kind != EVENT_AGENT_STATE || !proc_id_eq(e->proc, tracked->proc)) {
             continue;
         }
 
@@ -116,11 +113,8 @@ static bool changes_service(const struct event *e)
 
 static bool lost_device(const struct history *h, const struct cut *cut, struct device_id device)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
-
-    for (uint32_t i = key_index_before(row, cut->first); i < row.n && row.at[i] < cut->end; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (device_id_eq(e->device, device) && changes_service(e)) {
+    EVENTS_EACH (e, key_index_between(history_device_events(h, device), cut->first, cut->end)) {
+        if (changes_service(e)) {
             return true;
         }
     }
@@ -196,14 +190,12 @@ static bool lost_node(const struct history *h, const struct cut *cut, struct pro
 
 static bool call_had_loss(const struct history *h, const struct cut *cut, struct call_id call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
     const struct topology_proc *side = topology_proc_of(h->topology, cut->tracked->proc);
     uint64_t nodes = proc_set_of(call_id_owner(call)) | proc_set_of(side->ctimanager_node);
     bool has_caller = false;
 
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!call_id_eq(e->call, call) || !device_id_some(e->device)) {
+    EVENTS_EACH (e, history_call_events(h, call)) {
+        if (!device_id_some(e->device)) {
             continue;
         }
 
@@ -244,16 +236,14 @@ static bool missed_the_phone(const struct history *h, const struct event *writte
 /* Or NULL. A record of a route point may have another leg number than its EVENT_LEG_TRACKED. */
 static const struct event *tracked_before(const struct history *h, const struct event *written)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, written->device.v);
+    const struct key_index_row events = history_device_events(h, written->device);
     const int64_t call_key = tcd_key_call(event_tcd_written_key(written));
 
-    for (uint32_t i = key_index_before(row, index_of(h, written)); i > 0; i--) {
-        const struct event *e = &h->events[row.at[i - 1]];
+    EVENTS_EACH_BACK (e, key_index_before(events, index_of(h, written))) {
         if (e->kind != EVENT_LEG_TRACKED || history_kind(h, e->proc) != PROC_PG) {
             continue;
         }
-        if (device_id_eq(e->device, written->device) &&
-            tcd_key_call(event_leg_tracked_key(e)) == call_key) {
+        if (tcd_key_call(event_leg_tracked_key(e)) == call_key) {
             return e;
         }
     }
@@ -262,14 +252,8 @@ static const struct event *tracked_before(const struct history *h, const struct 
 
 static int64_t call_began_us(const struct history *h, const struct event *of_call)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_call, of_call->call.v);
-
-    for (uint32_t i = 0; i < row.n; i++) {
-        if (call_id_eq(h->events[row.at[i]].call, of_call->call)) {
-            return h->events[row.at[i]].at.us;
-        }
-    }
-    return of_call->at.us;
+    const struct event *first = key_index_first(history_call_events(h, of_call->call));
+    return first != NULL ? first->at.us : of_call->at.us;
 }
 
 /* On several machines, the order of two events is known only if they are this far apart. */
@@ -330,14 +314,12 @@ bool truncated_without_cause(const struct history *h, const struct history_row *
         return false;
     }
 
-    const struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
     const struct device_id device = topology_number(h->topology, row->instrument);
     bool logged = false;
 
     /* Both sides may write the record, and the cause of either is enough. */
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind != EVENT_TCD_WRITTEN || event_tcd_written_key(e) != row->key) {
+    EVENTS_EACH (e, history_record_events(h, row->key)) {
+        if (e->kind != EVENT_TCD_WRITTEN) {
             continue;
         }
         if (!device_id_eq(e->device, device) || !event_tcd_written_partial(e)) {

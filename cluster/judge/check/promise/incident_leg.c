@@ -55,13 +55,10 @@ bool incident_leg_was_in_transfer(const struct history *h, const struct history_
 
     /* The other party may hear of its own transfer a little later. */
     bool left_alone = false;
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_call_events(h, leg->call)) {
         if (e->kind == EVENT_CALL_STATE && is_of_leg(e, leg)) {
             left_alone = false;
-        } else if (e->kind == EVENT_CALL_END && call_id_eq(e->call, leg->call) &&
-                   e->reason == REASON_TRANSFERRED) {
+        } else if (e->kind == EVENT_CALL_END && e->reason == REASON_TRANSFERRED) {
             left_alone = left_alone || e->at.us < leg->end_us + TOLERANCE_IN_FLIGHT_US;
         }
     }
@@ -93,13 +90,7 @@ bool incident_leg_ended_early(const struct history *h, const struct history_leg 
     }
 
     uint32_t parties = 0;
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *party = &h->legs[legs.at[i]];
-        if (!call_id_eq(party->call, leg->call)) {
-            continue;
-        }
-
+    LEGS_EACH (party, history_call_legs(h, leg->call)) {
         const bool left_before =
             party->end_us < leg->end_us || (party->end_us == leg->end_us && party < leg);
         if (left_before || !only_talked(h, party)) {
@@ -114,9 +105,7 @@ int64_t incident_leg_muted_us(const struct history *h, const struct history_leg 
 {
     int64_t streams = 0;
     int64_t stopped_us = leg->end_us;
-    const struct key_index_row row = key_index_of(&h->index.by_call, leg->call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_call_events(h, leg->call)) {
         if (e->kind == EVENT_MEDIA_BEGIN && is_of_leg(e, leg)) {
             streams++;
         } else if (e->kind == EVENT_MEDIA_END && is_of_leg(e, leg)) {

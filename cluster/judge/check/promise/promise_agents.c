@@ -48,10 +48,8 @@ static bool is_directed(const struct history *h, const struct agent_info *info, 
         return true;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_device, info->device.v);
-    for (uint32_t i = key_index_before(row, history_from(h, from)); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_INTENT && device_id_eq(e->device, info->device)) {
+    EVENTS_EACH (e, history_since(h, history_device_events(h, info->device), from)) {
+        if (e->kind == EVENT_AGENT_INTENT) {
             cases_excuse(cases, 1, "an operator asked the agent for another state");
             return true;
         }
@@ -63,13 +61,10 @@ static bool is_directed(const struct history *h, const struct agent_info *info, 
 static bool was_logged_in(const struct history *h, const struct agent_info *info, int64_t at)
 {
     bool in = false;
-    struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < at; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_STATE && agent_id_eq(event_agent(e), info->id)) {
+    EVENTS_EACH (e, history_before(h, history_agent_events(h, info->id), at)) {
+        if (e->kind == EVENT_AGENT_STATE) {
             in = event_agent_state_state(e) != AGENT_STATE_LOGGED_OFF;
-        } else if (e->kind == EVENT_AGENT_LOGOUT && agent_id_eq(event_agent(e), info->id) &&
-                   event_agent_logout_code(e) != LOGOUT_FAILOVER) {
+        } else if (e->kind == EVENT_AGENT_LOGOUT && event_agent_logout_code(e) != LOGOUT_FAILOVER) {
             in = false;
         }
     }
@@ -80,11 +75,8 @@ static bool was_logged_in(const struct history *h, const struct agent_info *info
 static bool was_logged_out(const struct history *h, const struct agent_info *info, int64_t from,
                            int64_t *ret_at)
 {
-    struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, history_agent_events(h, info->id)) {
         if (e->at.us >= from && e->kind == EVENT_AGENT_LOGOUT &&
-            agent_id_eq(event_agent(e), info->id) &&
             event_agent_logout_code(e) == LOGOUT_PHONE_LOST) {
             *ret_at = e->at.us;
             return true;
@@ -156,11 +148,8 @@ static uint64_t calls_meanwhile(const struct history *h, const struct agent_info
     int64_t until = move != NULL ? move->at : HISTORY_FOREVER;
     uint64_t n = 0;
 
-    struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        const bool gets_call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-                               agent_id_eq(event_routed_agent(e), info->id);
+    EVENTS_EACH (e, history_agent_events(h, info->id)) {
+        const bool gets_call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL;
         n += gets_call && e->at.us > known && e->at.us < until;
     }
     return n;
@@ -216,11 +205,8 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
 static bool at_work_again(const struct history *h, const struct agent_info *info, int64_t from,
                           int64_t bound)
 {
-    struct key_index_row row = key_index_of(&h->index.by_value, info->id.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->at.us <= from || e->kind != EVENT_AGENT_STATE ||
-            !agent_id_eq(event_agent(e), info->id)) {
+    EVENTS_EACH (e, history_agent_events(h, info->id)) {
+        if (e->at.us <= from || e->kind != EVENT_AGENT_STATE) {
             continue;
         }
 
@@ -236,13 +222,7 @@ static bool at_work_again(const struct history *h, const struct agent_info *info
 static bool never_ready(const struct history *h, const struct agent_info *info, int64_t from)
 {
     bool wants_calls = false;
-    struct key_index_row row = key_index_of(&h->index.by_device, info->device.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, info->device)) {
-            continue;
-        }
-
+    EVENTS_EACH (e, history_device_events(h, info->device)) {
         if (e->kind == EVENT_AGENT_INTENT) {
             wants_calls = event_agent_intent_works(e) && (wants_calls || e->at.us <= from);
         } else if (e->kind == EVENT_DESKTOP_STATE && e->at.us > from &&
@@ -355,13 +335,11 @@ static bool is_idle(enum agent_state state)
 static struct agent_snapshot snapshot_at(const struct history *h, struct agent_id agent, int64_t at)
 {
     struct agent_snapshot s = {.state = AGENT_STATE_LOGGED_OFF, .idle = AGENT_STATE_NOT_READY};
-    struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us < at; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_AFTER && agent_id_eq(event_agent(e), agent)) {
+    EVENTS_EACH (e, history_before(h, history_agent_events(h, agent), at)) {
+        if (e->kind == EVENT_AGENT_AFTER) {
             s.idle = event_agent_after_state(e);
         }
-        if (e->kind != EVENT_AGENT_STATE || !agent_id_eq(event_agent(e), agent)) {
+        if (e->kind != EVENT_AGENT_STATE) {
             continue;
         }
 
@@ -391,11 +369,8 @@ static bool is_about(const struct event *e, struct agent_id agent, int64_t t0)
  * ready and was not logged off. A colleague's direct call is allowed. */
 static enum kept stays_on_break(const struct history *h, struct agent_id agent, int64_t t0)
 {
-    struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        bool call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL &&
-                    agent_id_eq(event_routed_agent(e), agent) && e->at.us >= t0;
+    EVENTS_EACH (e, history_agent_events(h, agent)) {
+        bool call = e->kind == EVENT_ROUTED && event_routed_how(e) == ROUTE_LABEL && e->at.us >= t0;
         bool left =
             is_about(e, agent, t0) && (event_agent_state_state(e) == AGENT_STATE_READY ||
                                        event_agent_state_state(e) == AGENT_STATE_WORK_READY ||
@@ -426,13 +401,11 @@ static enum kept keeps_state(const struct history *h, struct agent_id agent,
 {
     enum agent_state idle = s->idle;
     const struct event *routed = NULL;
-    struct key_index_row row = key_index_of(&h->index.by_value, agent.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_AGENT_AFTER && agent_id_eq(event_agent(e), agent) && e->at.us >= t0) {
+    EVENTS_EACH (e, history_agent_events(h, agent)) {
+        if (e->kind == EVENT_AGENT_AFTER && e->at.us >= t0) {
             idle = event_agent_after_state(e);
         }
-        if (e->kind == EVENT_ROUTED && agent_id_eq(event_routed_agent(e), agent)) {
+        if (e->kind == EVENT_ROUTED) {
             routed = e;
         }
         if (!is_about(e, agent, t0)) {

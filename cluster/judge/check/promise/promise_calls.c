@@ -55,15 +55,13 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
  * pass on. A party without a leg, such as a SIP phone, may have. */
 static bool was_left_alone(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     bool others = false;
     if (leg->reason != REASON_MEDIA_LOST) {
         return false;
     }
 
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *other = &h->legs[legs.at[i]];
-        if (other == leg || !call_id_eq(other->call, leg->call)) {
+    LEGS_EACH (other, history_call_legs(h, leg->call)) {
+        if (other == leg) {
             continue;
         }
         if (!other->open && other->end_us <= leg->end_us && other->reason != REASON_MEDIA_LOST) {
@@ -130,10 +128,9 @@ static bool is_unrefused(const struct history *h, const struct event *press)
         return false;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_device, press->device.v);
-    for (uint32_t i = key_index_before(row, (size_t)(press - h->events) + 1); i < row.n; i++) {
-        const struct event *next = &h->events[row.at[i]];
-        if (proc_id_eq(next->proc, press->proc) && device_id_eq(next->device, press->device)) {
+    const struct key_index_row events = history_device_events(h, press->device);
+    EVENTS_EACH (next, key_index_from(events, (size_t)(press - h->events) + 1)) {
+        if (proc_id_eq(next->proc, press->proc)) {
             return next->kind != EVENT_KEY_REFUSED || next->reason != REASON_PRESERVED;
         }
     }
@@ -307,10 +304,8 @@ static bool is_struck(const struct history *h, const struct history_outage *faul
 static bool has_struck_party(const struct history *h, const struct history_outage *fault,
                              struct call_id call)
 {
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (call_id_eq(leg->call, call) && is_struck(h, fault, leg->device)) {
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        if (is_struck(h, fault, leg->device)) {
             return true;
         }
     }
@@ -344,14 +339,8 @@ static bool touches_dead(const struct history *h, const struct history_outage *f
                          struct call_id call)
 {
     bool touches = false;
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
-    for (uint32_t i = 0; i < legs.n && !touches; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (!call_id_eq(leg->call, call)) {
-            continue;
-        }
-
-        touches = moves_on(h, fault, leg);
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        touches = touches || moves_on(h, fault, leg);
         if (!incident_is_phone(h, leg->device)) {
             continue;
         }
@@ -391,12 +380,12 @@ static bool some_callmanager_is_dead(const struct history *h, int64_t at)
  * regular refusal, not a dropped call. */
 static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
 {
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
-    for (uint32_t i = 0; i < legs.n && leg->reason == REASON_UNREGISTERED; i++) {
-        const struct history_leg *other = &h->legs[legs.at[i]];
-        const bool transferred =
-            call_id_eq(other->call, leg->call) && other->reason == REASON_TRANSFERRED;
-        if (transferred && other->end_us <= leg->end_us &&
+    if (leg->reason != REASON_UNREGISTERED) {
+        return false;
+    }
+
+    LEGS_EACH (other, history_call_legs(h, leg->call)) {
+        if (other->reason == REASON_TRANSFERRED && other->end_us <= leg->end_us &&
             other->end_us > leg->end_us - TOLERANCE_IN_FLIGHT_US &&
             some_callmanager_is_dead(h, leg->end_us)) {
             return true;
@@ -408,14 +397,10 @@ static bool sent_nowhere(const struct history *h, const struct history_leg *leg)
 /* Whether a later fault took down a CallManager of the call while the leg was up. */
 static bool was_hit_later(const struct history *h, const struct history_leg *leg)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, leg->call.v);
     int64_t hit = incident_next_of(h, call_id_owner(leg->call));
 
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *party = &h->legs[legs.at[i]];
-        if (call_id_eq(party->call, leg->call)) {
-            hit = min(hit, incident_next_of(h, history_leg_server(h, party, party->begin_us)));
-        }
+    LEGS_EACH (party, history_call_legs(h, leg->call)) {
+        hit = min(hit, incident_next_of(h, history_leg_server(h, party, party->begin_us)));
     }
 
     const uint64_t sip_servers = sip_history_servers(h, leg->call);
@@ -473,10 +458,8 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
 static bool call_was_connected(const struct history *h, const struct history_outage *fault,
                                struct call_id call)
 {
-    struct key_index_row legs = key_index_of(&h->index.legs_by_call, call.v);
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (call_id_eq(leg->call, call) && was_connected(fault, leg)) {
+    LEGS_EACH (leg, history_call_legs(h, call)) {
+        if (was_connected(fault, leg)) {
             return true;
         }
     }

@@ -108,14 +108,11 @@ void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
 int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound)
 {
     const struct event *asked = &h->events[nth];
-    struct key_index_row row = key_index_of(&h->index.by_call, asked->call.v);
-    for (uint32_t i = key_index_before(row, nth); i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
+    EVENTS_EACH (e, key_index_from(history_call_events(h, asked->call), nth)) {
         if (e->at.us > asked->at.us + bound) {
             return -1;
         }
-        if ((e->kind == EVENT_ROUTED || e->kind == EVENT_CALL_END) &&
-            call_id_eq(e->call, asked->call)) {
+        if ((e->kind == EVENT_ROUTED || e->kind == EVENT_CALL_END)) {
             return e->at.us;
         }
     }
@@ -124,10 +121,8 @@ int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound)
 
 bool promise_icm_stored(const struct history *h, int64_t key)
 {
-    struct key_index_row row = key_index_of(&h->index.by_value, (uint64_t)key);
-    for (uint32_t i = 0; i < row.n; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (e->kind == EVENT_TCD_STORED && event_tcd_stored_key(e) == key) {
+    EVENTS_EACH (e, history_record_events(h, key)) {
+        if (e->kind == EVENT_TCD_STORED) {
             return true;
         }
     }

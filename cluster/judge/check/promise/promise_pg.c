@@ -136,13 +136,8 @@ void promise_pg_as_due(const struct history *h, struct check_result *ret)
 /* Whether the call log refutes the router's event: the caller has gone, and no phone rang. */
 static bool never_arrived(const struct history *h, const struct event *routed)
 {
-    const struct key_index_row legs = key_index_of(&h->index.legs_by_call, routed->call.v);
     bool caller_left = false;
-    for (uint32_t i = 0; i < legs.n; i++) {
-        const struct history_leg *leg = &h->legs[legs.at[i]];
-        if (!call_id_eq(leg->call, routed->call)) {
-            continue;
-        }
+    LEGS_EACH (leg, history_call_legs(h, routed->call)) {
         if (leg->incoming || leg->open || leg->answer_us != 0) {
             return false;
         }

@@ -273,10 +273,8 @@ static int64_t cut_at(const struct history *h, const struct history_outage *faul
 /* When a PG side wrote the row, by its TCD_WRITTEN event: the row's own time is wall-clock time. */
 static int64_t written_at(const struct history *h, const struct history_row *row)
 {
-    struct key_index_row events = key_index_of(&h->index.by_value, (uint64_t)row->key);
-    for (uint32_t i = 0; i < events.n; i++) {
-        const struct event *e = &h->events[events.at[i]];
-        if (e->kind == EVENT_TCD_WRITTEN && event_tcd_written_key(e) == row->key) {
+    EVENTS_EACH (e, history_record_events(h, row->key)) {
+        if (e->kind == EVENT_TCD_WRITTEN) {
             return e->at.us;
         }
     }

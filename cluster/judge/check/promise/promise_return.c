@@ -163,13 +163,11 @@ static struct drain *find_drains(const struct history *h, uint32_t *ret_n)
                             .from = e->at.us,
                             .until = HISTORY_FOREVER};
 
-        struct key_index_row row = key_index_of(&h->index.by_device, e->device.v);
-        for (uint32_t k = key_index_before(row, i + 1); k < row.n && d->until == HISTORY_FOREVER;
-             k++) {
-            const struct event *end = &h->events[row.at[k]];
-            if (device_id_eq(end->device, e->device) && ends_drain(h, end)) {
+        EVENTS_EACH (end, key_index_from(history_device_events(h, e->device), i + 1)) {
+            if (ends_drain(h, end)) {
                 d->until = end->at.us;
                 d->stayed = end->kind == EVENT_FALLBACK_ENDED;
+                break;
             }
         }
     }

@@ -91,11 +91,10 @@ struct device_id damaged_any_phone(struct damaged *d, int64_t at)
 const struct event *damage_next(const struct history *h, const struct event *e,
                                 struct device_id device, enum event_kind kind)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    const struct key_index_row events = history_device_events(h, device);
 
-    for (uint32_t i = key_index_before(row, (size_t)(e - h->events) + 1); i < row.n; i++) {
-        const struct event *next = &h->events[row.at[i]];
-        if (next->kind == kind && device_id_eq(next->device, device)) {
+    EVENTS_EACH (next, key_index_from(events, (size_t)(e - h->events) + 1)) {
+        if (next->kind == kind) {
             return next;
         }
     }
@@ -105,11 +104,10 @@ const struct event *damage_next(const struct history *h, const struct event *e,
 const struct event *damage_last(const struct history *h, const struct event *e,
                                 struct device_id device, enum event_kind kind)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, device.v);
+    const struct key_index_row events = history_device_events(h, device);
 
-    for (uint32_t i = key_index_before(row, (size_t)(e - h->events)); i > 0; i--) {
-        const struct event *last = &h->events[row.at[i - 1]];
-        if (last->kind == kind && device_id_eq(last->device, device)) {
+    EVENTS_EACH_BACK (last, key_index_before(events, (size_t)(e - h->events))) {
+        if (last->kind == kind) {
             return last;
         }
     }
