@@ -32,8 +32,8 @@ dot = File.expand_path(ENV["VAGRANT_DOTFILE_PATH"] || ".vagrant", __dir__)
 settings = Rehome::Settings.new(dot, File.join(__dir__, "deploy/topologies/vagrant.yaml"))
 made = Dir.glob("machines/*/*/id", base: dot).map { |id| id.split("/")[1] }
 begin
-  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all", made: made,
-                          ssh_file: File.join(dot, "rehome", "ssh"))
+  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all")
+  plan.check_made(made) unless (ARGV & %w[up provision reload]).empty?
   if ARGV.include?("up")
     Rehome::Plan.check_profile(settings["REHOME_PROFILE"])
     Rehome::Network.check_mirror(settings["REHOME_MIRROR"])
@@ -55,6 +55,16 @@ Vagrant.configure("2") do |config|
 
   # This plugin would compile VirtualBox's guest additions on each machine, which needs none.
   config.vbguest.auto_update = false if Vagrant.has_plugin?("vagrant-vbguest")
+
+  # Vagrant destroys only the machines that this file names.
+  plan.strays(made).each do |name|
+    config.vm.define name, autostart: false do |machine|
+      machine.vm.provider("docker") { |provider, override| Rehome::Docker.configure(provider, override, settings, index: 0, desk: false) }
+      %w[virtualbox libvirt].each do |kind|
+        machine.vm.provider(kind) { |provider, override| Rehome::Box.configure(kind, provider, override, settings) }
+      end
+    end
+  end
 
   plan.machines.each do |planned|
     config.vm.define planned.name do |machine|

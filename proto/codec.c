@@ -36,7 +36,7 @@ static const uint8_t next_field[] = {0};
 
 bool codec_understands(uint32_t spoken, uint32_t version)
 {
-    return version > 0 && version <= spoken + 1 && version >= spoken - 1;
+    return version >= CODEC_VERSION && version <= spoken + 1;
 }
 
 /* Whether the kind is part of the replicated state. Every node must read such a message

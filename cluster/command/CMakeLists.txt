@@ -48,10 +48,6 @@ rehome_library(command
 
 rehome_program(rehome SOURCES main.c USES command)
 
-# Scripts of users call the command by the path that it had in earlier releases.
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/control)
-file(CREATE_LINK ../command/rehome ${PROJECT_BINARY_DIR}/cluster/control/rehome SYMBOLIC)
-
 # The command once more, with probe calls in every simulation (tests/sim/truth). Only its test builds it.
 # The sources of an image or a package have no tests.
 if(EXISTS ${PROJECT_SOURCE_DIR}/tests/sim/truth)

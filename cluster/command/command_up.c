@@ -10,6 +10,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/proc_remote.h"
+#include "cluster/lab/host/rootless.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/lifecycle/stop_time.h"
@@ -345,7 +346,10 @@ int command_down(const struct options *o, struct view *s)
     cluster_run_sweep(&workdir);
 
     /* A cluster with damaged state files is stopped all the same; the error is returned last. */
-    int load_code = workdir_cluster(o->cluster, c);
+    int load_code = workdir_choose(o->cluster, c);
+    if (load_code == OUTCOME_DONE) {
+        load_code = rootless_join(c);
+    }
     bool damaged = load_code == OUTCOME_DATA || load_code == OUTCOME_CONFIG;
     if (!damaged) {
         outcome_need(load_code);

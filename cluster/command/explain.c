@@ -110,7 +110,6 @@ static const struct {
     {"state of a call", "preserved",
      "of a call: its CallManager died, its media stays, it can only be hung up"},
     {"column", "trails", "of a node: how many entries it is behind the leader's commit index"},
-    {"column", "CUT", "the earlier name of PART: the partial records of legs cut short, or split"},
     {"column", "epoch",
      "of a device: every change of owner raises it; requests with an older epoch are rejected"},
     {"state of a process", "up", "it lives and answers"},

@@ -29,14 +29,6 @@ int registry_read_error(const struct view *s, struct proc_id node, enum err err,
 static int refuse(const struct view *s, const struct status_poll_read *read, enum err err)
 {
     const char *name = topology_name(&s->cluster.topology, read->node);
-    const bool runs = s->cluster_status.procs[read->node.v - 1].state == CLUSTER_STATUS_UP;
-    if (err == ERR_TIMEOUT && runs) {
-        return outcome_error(OUTCOME_TIMEOUT, "rehome status",
-                             "%s did not answer in time; a node before release 1.4 knows only "
-                             "linearizable reads of one key",
-                             name);
-    }
-
     char local[ADVICE_MAX];
     snprintf(local, sizeof local, "rehome %s",
              read->table == OP_LIST_FORWARDS ? "forward" : "config get");

@@ -1,6 +1,5 @@
 rehome_library(terminal
     SOURCES
-        abbreviations.c
         advice.c
         columns.c
         frame.c

@@ -1,6 +1,5 @@
 #include "cluster/terminal/options.h"
 
-#include "cluster/terminal/abbreviations.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/text.h"
@@ -202,28 +201,6 @@ static void keep_text(const struct option_row *r, const char *text)
     *r->text = joined;
 }
 
-/* getopt_long prefers an exact name, so each kept abbreviation becomes a second name of its option.
- * `longs` has an entry for each row. Returns its new length. */
-static uint32_t add_abbreviations(const struct option_set *all, struct option *longs)
-{
-    size_t kept_n = 0;
-    const struct abbreviation *kept = abbreviations_kept(&kept_n);
-
-    uint32_t n = all->n;
-    for (size_t k = 0; k < kept_n; k++) {
-        if (strcmp(kept[k].command, all->command) != 0) {
-            continue;
-        }
-        for (uint32_t i = 0; i < all->n; i++) {
-            if (strcmp(kept[k].option, longs[i].name) == 0) {
-                longs[n] = longs[i];
-                longs[n++].name = kept[k].letters;
-            }
-        }
-    }
-    return n;
-}
-
 /* Build the long and the short options for getopt_long. */
 static void build_getopt_tables(const struct option_set *all, struct option *ret_long,
                                 char *ret_letters)
@@ -241,14 +218,14 @@ static void build_getopt_tables(const struct option_set *all, struct option *ret
         }
     }
 
-    ret_long[add_abbreviations(all, ret_long)] = (struct option){0};
+    ret_long[all->n] = (struct option){0};
     *ret_letters = '\0';
 }
 
 void options_parse(const struct options_spec *spec, int argc, char **argv, struct options *ret)
 {
     struct option_set all = {.command = argv[0]};
-    struct option longs[OPTIONS_ROWS_MAX + SHARED_MAX + ABBREVIATIONS_MAX + 1];
+    struct option longs[OPTIONS_ROWS_MAX + SHARED_MAX + 1];
     char letters[LETTERS_SIZE];
 
     *ret = (struct options){0};

@@ -17,7 +17,7 @@ module Rehome
       def configure(provider_name, _provider, override, settings)
         @location = settings["REHOME_BOX_URL"]
 
-        override.vm.box = settings.box_of_machines(provider_name) || named(settings["REHOME_BOX"], provider_name) || own_name
+        override.vm.box = named(settings["REHOME_BOX"], provider_name) || own_name
         override.vm.box_check_update = false
       end
 

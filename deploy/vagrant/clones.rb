@@ -70,8 +70,8 @@ module Rehome
     end
 
     def networks_of(other)
-      topology, ssh_file = %w[topology.yaml ssh].map { |name| other.local_data_path.join("rehome", name) }
-      topology.size? ? Plan.new(topology, ssh_file: ssh_file).networks : []
+      topology = other.local_data_path.join("rehome", "topology.yaml")
+      topology.size? ? Plan.new(topology).networks : []
     end
   end
 end

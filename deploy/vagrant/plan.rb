@@ -26,18 +26,30 @@ module Rehome
       raise ArgumentError, "REHOME_PROFILE=#{name} is no timer profile. Set it to one of #{PROFILES.join(", ")}, or unset it."
     end
 
-    # `made` names the machines that exist. An earlier release gave a recorder its own machine, and Vagrant must still know it.
-    # `ssh_file` is where the text of `ssh` is kept for them.
-    def initialize(topology_file, apart: false, made: [], ssh_file: nil)
+    def initialize(topology_file, apart: false)
       @topology_file = topology_file
-      @kept_third = File.binread(ssh_file)[/HostName ([\d.]+)\.\d+/, 1] if ssh_file && File.file?(ssh_file)
       @topology = read(YAML.parse(File.read(topology_file, mode: "r:BOM|UTF-8")).root)
       @topology["networks"] or raise ArgumentError, "#{topology_file} does not say in which networks its machines are: networks: {visible: ...}"
-      groups = apart ? separate(made) : shared
+      groups = apart ? separate : shared
       free = [*200..254, *2..199] - processes.map { |process| process["host"].to_i }
       @machines = groups.each_with_index.map do |group, i|
         Machine.new(name: group[0]["name"], number: free[i], processes: group, memory: memory(group, i))
       end
+    end
+
+    # The machines of `made` that this plan does not have, because other settings or another release have made them.
+    def strays(made)
+      made.uniq - machines.map(&:name)
+    end
+
+    # A stray with the name of a process has that process's state and address, which the plan gives to another machine.
+    def check_made(made)
+      clashing = strays(made) & processes.map { |process| process["name"] }
+      return if clashing.empty?
+
+      raise ArgumentError, "These machines were made with other settings, or by an earlier release: #{clashing.sort.join(", ")}. " \
+                           "Their processes belong on other machines now.\n" \
+                           "next:  vagrant destroy -f, then vagrant up. To keep their data, use the settings and the release that made them."
     end
 
     # The machine that runs the command and keeps the recordings.
@@ -92,12 +104,11 @@ module Rehome
 
     private
 
-    # The next network after the private one. If only that would be outside VirtualBox's range, the last free one inside; but
-    # machines that an earlier release made for another provider keep theirs.
+    # The next network after the private one. If only that would be outside VirtualBox's range, the last free one inside.
     def third_network(blocks)
       *start, last = blocks.last.split(".").map(&:to_i)
       following = (last + 1..last + 255).map { |n| [*start, n % 256].join(".") }.find { |block| !blocks.include?(block) }
-      return following if following == @kept_third || ([*blocks, following] - ALLOWED) != [following]
+      return following if ([*blocks, following] - ALLOWED) != [following]
 
       (ALLOWED - blocks).last
     end
@@ -120,8 +131,8 @@ module Rehome
       nodes.map { |node| [node] } + others.partition { |process| process["side"] == "A" }.reject(&:empty?)
     end
 
-    def separate(made)
-      recorders, others = processes.partition { |process| process["kind"] == "recorders" && !made.include?(process["name"]) }
+    def separate
+      recorders, others = processes.partition { |process| process["kind"] == "recorders" }
       groups = others.map { |process| [process] }
       groups.last&.concat(recorders)
       groups

@@ -12,8 +12,7 @@ module Rehome
       ALL.each { |id, ports| config.vm.network "forwarded_port", id: id, host_ip: "127.0.0.1", auto_correct: true, **ports }
     end
 
-    # HOST:PORT of each that is forwarded, by its id. Vagrant takes another port if the first is in use. A virtual machine that an
-    # earlier release has started has none until it boots again.
+    # HOST:PORT of each that is forwarded, by its id. Vagrant takes another port if the first is in use.
     def published(machine)
       ports = ALL.transform_values { |pair| host_port(machine, pair[:guest]) }
       ports.compact.transform_values { |port| "127.0.0.1:#{port}" }

@@ -4,6 +4,7 @@
 
 #include "node/base/design.h"
 #include "node/base/memory.h"
+#include "node/base/oldest_peer.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
@@ -46,6 +47,7 @@ struct program {
     char folder[FOLDER_LEN]; /* of the Raft log, inside state_dir */
     bool joined;             /* the marker file JOINED exists */
     bool abstains;           /* the marker file WIPED_ABSTAINS_FILE exists */
+    bool met_old_peer;       /* the log has said so; the peer dials again and again */
     struct registry_era era;
     uv_prepare_t prepare;
     struct replica_watch watch;
@@ -83,6 +85,13 @@ static void on_refused(void *context, enum err why)
 {
     struct program *p = context;
     driver_refused(p->driver, why);
+
+    if (why == ERR_VERSION && !p->met_old_peer) {
+        p->met_old_peer = true;
+        log_line(LOG_ERROR, "event=raft_old_peer action=refused reason=\"a node of a release "
+                            "before " OLDEST_PEER " cannot run with this one\"");
+        log_next(OLDEST_PEER_ADVICE);
+    }
 }
 
 /* A host that was set up by hand has no id of its cluster, so only the other nodes can tell that

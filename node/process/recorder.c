@@ -25,7 +25,7 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
 {
     uint64_t seed = 0;
     uint64_t at_most_s = 0;
-    (void)number_read(c->to, UINT32_MAX, &at_most_s); /* a command of release 1.2 sets none */
+    (void)number_read(c->to, UINT32_MAX, &at_most_s); /* none: no limit */
 
     if (c->value == 0 && c->reads == 0) {
         workload_end(&r->workload, now);

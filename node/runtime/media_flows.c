@@ -117,10 +117,5 @@ struct flow *media_flows_match(struct media_flows *all, const struct rtp_packet 
     }
 
     struct flow *f = media_flows_find(all, packet->to, packet->call, packet->from);
-    if (f == NULL || f->form == RTP_PLAIN) {
-        return NULL;
-    }
-
-    f->form = packet->form; /* a fleet of an older release is answered in its own form */
-    return f;
+    return f != NULL && f->form == RTP_FLEET ? f : NULL;
 }

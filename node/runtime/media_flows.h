@@ -49,7 +49,7 @@ void media_flows_reindex(struct media_flows *all);
 /* NULL if there is no such flow; likewise below. */
 struct flow *media_flows_find(struct media_flows *all, struct device_id device, struct call_id call,
                               struct device_id peer);
-/* The flow that receives this packet. It remembers the packet's form and source. */
+/* The flow that receives this packet. It remembers the packet's source. */
 struct flow *media_flows_match(struct media_flows *all, const struct rtp_packet *packet,
                                struct endpoint source);
 

@@ -32,14 +32,6 @@ _Static_assert(TONE_BYTES % sizeof period == 0, "whole periods");
 _Static_assert(HEADER_BYTES + TONE_BYTES == RTP_PACKET_MAX, "the longest packet");
 _Static_assert(HEADER_BYTES + FLOW_BYTES + SILENCE_BYTES == RTP_HEADERS_MAX, "a fleet's packet");
 
-struct released {
-    uint8_t version, kind;
-    uint16_t seq;
-    uint32_t stamp;
-    uint32_t from, to;
-    uint64_t call;
-};
-
 static void put_word(uint8_t *at, uint32_t v)
 {
     at[0] = (uint8_t)(v >> 24);
@@ -85,18 +77,6 @@ static size_t write_tone(const struct rtp_packet *p, uint8_t *ret)
     return HEADER_BYTES + TONE_BYTES;
 }
 
-static size_t write_released(const struct rtp_packet *p, uint8_t *ret)
-{
-    const struct released r = {.version = VERSION_2,
-                               .seq = p->seq,
-                               .stamp = p->stamp,
-                               .from = p->from.v,
-                               .to = p->to.v,
-                               .call = p->call.v};
-    memcpy(ret, &r, sizeof r);
-    return sizeof r;
-}
-
 size_t rtp_write(const struct rtp_packet *p, uint8_t ret[RTP_PACKET_MAX])
 {
     switch (p->form) {
@@ -104,8 +84,6 @@ size_t rtp_write(const struct rtp_packet *p, uint8_t ret[RTP_PACKET_MAX])
         return write_fleet(p, ret);
     case RTP_PLAIN:
         return write_tone(p, ret);
-    case RTP_RELEASED:
-        return write_released(p, ret);
     }
     UNREACHABLE("every form is listed");
 }
@@ -132,16 +110,6 @@ bool rtp_read(const uint8_t *bytes, size_t length, struct rtp_packet *ret)
         ret->from.v = word_at(flow + 4);
         ret->to.v = word_at(flow + 8);
         ret->call.v = (uint64_t)word_at(flow + 12) << 32 | word_at(flow + 16);
-    } else if (length == sizeof(struct released) && bytes[0] == VERSION_2 && bytes[1] == 0) {
-        /* No phone sends PCMU in packets of a millisecond and a half. */
-        struct released r;
-        memcpy(&r, bytes, sizeof r);
-        *ret = (struct rtp_packet){.form = RTP_RELEASED,
-                                   .seq = r.seq,
-                                   .stamp = r.stamp,
-                                   .from = {r.from},
-                                   .to = {r.to},
-                                   .call = {r.call}};
     }
     return true;
 }

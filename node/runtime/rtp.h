@@ -17,9 +17,7 @@
 
 enum rtp_form {
     RTP_FLEET,
-    RTP_PLAIN, /* to or from a SIP peer */
-    /* The releases up to f20b508 sent a header in host byte order, and read nothing else. */
-    RTP_RELEASED
+    RTP_PLAIN /* to or from a SIP peer */
 };
 
 struct rtp_packet {

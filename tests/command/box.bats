@@ -352,17 +352,6 @@ stopped_at() { [[ "$(cat "$BATS_TEST_TMPDIR/stopped")" == "$1"* ]]; }
     echo "$output"
     stopped_at "modifyvm existing"
     [ ! -s "$mirror/requests" ]
-
-    # A further machine of that cluster is made from the same box, without asking the registry for a newer version.
-    local old=$VAGRANT_HOME/boxes/debian-VAGRANTSLASH-bookworm64
-    mkdir -p "$old/12.1/virtualbox"
-    echo '{"provider": "virtualbox"}' >"$old/12.1/virtualbox/metadata.json"
-    printf %s "$REHOME_BOX_URL/registry" >"$old/metadata_url"
-    echo '{"name": "debian/bookworm64", "version": "12.1"}' >"$machine/box_meta"
-    run vagrant --no-tty up sub1
-    echo "$output"
-    stopped_at "import -n $old/12.1/virtualbox/box.ovf"
-    [ ! -s "$mirror/requests" ]
 }
 
 @test "REHOME_BOX selects another box; if the registry lacks that box, the error advises to do without REHOME_BOX" {

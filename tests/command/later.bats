@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The command, with processes of a later release (docs/development/mixed-versions.md).
+# The command, with processes of another release (docs/development/mixed-versions.md).
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -25,4 +25,23 @@ teardown() {
 @test "nodes whose status has unknown fields, also in its parts, are up" {
     "$REHOME" up --topology small --calls-per-second 0 --quiet
     "$REHOME" status --json | jq_true '.healthy and [.nodes[].state] == ["up", "up", "up"] and .devices.registered == 64'
+}
+
+# Releases before 2.0.0 wrote no version, and those before 1.5.0 gave a cluster no id.
+@test "a cluster that 1.5.0 has started is served; that of an older release can only be stopped, and keeps its state" {
+    local folder=$REHOME_HOME/clusters/small
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    jq 'del(.version)' "$folder/cluster.json" >"$folder/edited" && mv "$folder/edited" "$folder/cluster.json"
+    "$REHOME" forward 1005 1006 --quiet
+
+    rm "$folder/cluster.id"
+    for command in status "kill sub1" "start sub1" "forward 1005 1007" "chaos --here"; do
+        # shellcheck disable=SC2086 # a command and its arguments
+        run -78 "$REHOME" $command
+        [[ "$output" == *"started by a release before 1.5.0"*"stop the cluster"*"rehome down; "*"rehome up --topology small"* ]]
+    done
+
+    "$REHOME" down --no-report --quiet
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    "$REHOME" forward 1005 --json | jq_true '.forwards == {"1005": "1006"}'
 }

@@ -40,33 +40,6 @@ lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
     [ -z "$output" ]
 }
 
-# means COMMAND ABBREVIATION OPTION. An option that lacks its value is refused by its full name, and so is a flag that has one.
-means() {
-    run -64 "$REHOME" "$1" "$2=" "$2"
-    echo "$1 $2 must mean $3: $output"
-    [[ "$output" == *"needs a value: '$3 "* || "$output" == *"takes no value with '$3'"* ]]
-}
-
-# The abbreviations that fit exactly one option in the list on stdin, as "COMMAND ABBREVIATION OPTION".
-abbreviations() {
-    awk 'NF == 2 && $2 ~ /^--/ {
-             for (n = 3; n <= length($2); n++) { short = $1 " " substr($2, 1, n); fits[short]++; option[short] = $2 }
-         }
-         END { for (short in fits) if (fits[short] == 1) print short, option[short] }'
-}
-
-@test "an abbreviated option keeps its meaning when a newer option begins with the same letters" {
-    lacks <(abbreviations <tests/compat/options.txt) <(face_options | abbreviations) >"$BATS_TEST_TMPDIR/shadowed"
-
-    while read -r command abbreviation option; do
-        means "$command" "$abbreviation" "$option"
-    done < <(cat tests/compat/abbreviations.txt "$BATS_TEST_TMPDIR/shadowed")
-
-    # No release accepted this one.
-    run -64 "$REHOME" up --b
-    [[ "$output" == *"has no option '--b'"* ]]
-}
-
 # Sample the cluster's output again; succeed once all released fields were seen. Some appear only by chance, such as
 # those of a call.
 says_all() {

@@ -269,7 +269,7 @@ LIKE_NFS(open64)'
     [ ! -e "$REHOME_HOME" ]
 }
 
-@test "up refuses ReadIndex with a node of an earlier release, and says why" {
+@test "up says so if a node of an earlier release does not know a field of the topology" {
     local bin=$BATS_TEST_TMPDIR/bin site=$BATS_TEST_TMPDIR/index.yaml
     mkdir "$bin"
     ln -s "$PWD"/build/release/node/main/rehome-* "$bin"

@@ -104,13 +104,18 @@ is_fine() {
 }
 
 # bats test_tags=no-program
-@test "the eight machines of the first release are known, and can be destroyed" {
-    command -v ruby >/dev/null || skip "ruby is not installed"
-    mkdir -p "$VAGRANT_DOTFILE_PATH/machines/icma/libvirt"
-    touch "$VAGRANT_DOTFILE_PATH/machines/icma/libvirt/id"
-    run plan
-    echo "$output"
-    [ "$(cut -d ' ' -f 1 <<<"$output" | sort | paste -sd ' ')" = "fleet icma icmb pga pgb pub sub1 sub2" ]
+@test "Vagrant finds and destroys a machine that the plan does not have" {
+    vagrant_is_there
+    mkdir -p "$VAGRANT_DOTFILE_PATH/machines/recorder/docker"
+    printf id-of-recorder >"$VAGRANT_DOTFILE_PATH/machines/recorder/docker/id"
+    mkdir "$BATS_TEST_TMPDIR/bin"
+    printf '%s\n' '#!/bin/sh' "echo \"\$*\" >>'$BATS_TEST_TMPDIR/asked'" 'case "$*" in "ps -a"*) echo id-of-recorder ;; esac' \
+        >"$BATS_TEST_TMPDIR/bin/docker"
+    chmod +x "$BATS_TEST_TMPDIR/bin/docker"
+
+    PATH=$BATS_TEST_TMPDIR/bin:$PATH run -0 vagrant --no-tty destroy -f
+    grep '^rm .*id-of-recorder' "$BATS_TEST_TMPDIR/asked"
+    [ ! -e "$VAGRANT_DOTFILE_PATH/machines/recorder/docker/id" ]
 }
 
 @test "machines have the names and hosts that rehome reads" {

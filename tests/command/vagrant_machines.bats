@@ -151,10 +151,16 @@ start_on() {
     [ "$(text machines | tail -n 1)" = "fleet fleet recorder" ]
 }
 
-@test "a machine that an earlier release made for a recorder is still known" {
+@test "the machines that an earlier release made for single processes are found, and are not started" {
     needs ruby
-    made recorder libvirt
-    [ "$(REHOME_MACHINES=all plan | tail -n 2 | cut -d ' ' -f 1,2 | paste -sd ' ')" = "recorder 192.168.56.207 fleet 192.168.56.208" ]
+    for name in pub icma recorder; do made "$name" libvirt; done
+    [ "$(plan | cut -d ' ' -f 1 | sort | paste -sd ' ')" = "icma pga pgb pub recorder sub1 sub2" ]
+
+    for command in up provision; do
+        run -1 ruby tests/machines/vagrant/pretend.rb /dev/null "$command"
+        [[ "$output" == *"by an earlier release: icma, recorder."*"next:  vagrant destroy -f"* ]]
+    done
+    [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
 }
 
 @test "each process has the command that switches its machine on" {
@@ -411,7 +417,7 @@ exports() {
     grep ^startvm "$asked"
 }
 
-@test "the third network stays in VirtualBox's range, unless machines already have another" {
+@test "the third network stays in VirtualBox's range" {
     needs ruby
     third() {
         sed "s/192.168.56/$1/; s/192.168.57/$2/" deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/my.yaml"
@@ -422,10 +428,6 @@ exports() {
     [ "$(third 192.168.63 192.168.62)" = 192.168.61.200 ]
     [ "$(third 192.168.60 192.168.63)" = 192.168.62.200 ]
     [ "$(third 10.0.62 10.0.63)" = 10.0.64.200 ]
-
-    mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
-    printf 'Host pub\n    HostName 192.168.64.200\n' >"$VAGRANT_DOTFILE_PATH/rehome/ssh"
-    [ "$(third 192.168.62 192.168.63)" = 192.168.64.200 ]
 }
 
 @test "inside WSL, the serial port goes to the null device of Windows" {

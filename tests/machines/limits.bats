@@ -48,20 +48,21 @@ export UNIT=node.service STATE=/ CPU=2000 PID=1 KIND=starve_cpu
 show() { systemctl show --value -p "$1" $UNIT; }
 
 # A limit from a file.
-sh /starve on; MADE=1 sh /starve on; show CPUQuotaPerSecUSec
-MADE=1 sh /starve off; show CPUQuotaPerSecUSec
+sh /starve on; sh /starve on; show CPUQuotaPerSecUSec
+sh /starve off; show CPUQuotaPerSecUSec
 find /run/systemd/system.control -mindepth 1
 
-# A fault that an earlier release has made.
+# Limits of memory, set as `starve on` sets them: this container may count no memory.
+mkdir -p /run/systemd/system.control/$UNIT.before-rehome-memory
 systemctl set-property --runtime $UNIT MemoryMax=1G MemorySwapMax=0
-KIND=starve_memory MADE=1 sh /starve off; show MemoryMax; show MemorySwapMax
+KIND=starve_memory sh /starve off; show MemoryMax; show MemorySwapMax
 
 # A limit that was set as rehome sets its own, with and without a fault.
 rm /etc/systemd/system/node.service.d/override.conf
 systemctl daemon-reload
 systemctl set-property --runtime $UNIT CPUQuota=70%
 sh /starve off; show CPUQuotaPerSecUSec
-sh /starve on; MADE=1 sh /starve off; show CPUQuotaPerSecUSec
+sh /starve on; sh /starve off; show CPUQuotaPerSecUSec
 END
     echo "$output"
     [ "$output" = "20ms 800ms 314572800 infinity 700ms 700ms end" ]

@@ -368,6 +368,14 @@ copy_state() {
     [ $((SECONDS - began)) -lt 30 ]
 }
 
+@test "up refuses a host that has a release before 1.5.0" {
+    machines_up
+    on pgb "cd $MACHINES/there && rm libexec/rehome && mkdir libexec/rehome &&
+        printf '#!/bin/sh\necho rehome 1.4.0\n' >libexec/rehome/rehome-pg && chmod +x libexec/rehome/rehome-pg"
+    run -78 rehome "${up[@]}" --quiet
+    [[ "$output" == *"the host of pgb has rehome 1.4.0"*"upgrade all its hosts"* ]]
+}
+
 # try_connect FROM TO: prints "in" if FROM can connect to the operator port of TO.
 try_connect() {
     on "$1" "timeout 1 bash -c '</dev/tcp/$2/9000' 2>&1 && echo in || true"

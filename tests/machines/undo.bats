@@ -61,24 +61,6 @@ listed() { rehome faults --json | jq -r '[.faults[].how] | join(" ")'; }
     heal_undoes power
 }
 
-@test "heal and up plug in a host whose interfaces release 1.2 took down, and leave its other interfaces down" {
-    unplug() {
-        on sub2 'ip link set visible down && ip link set private down'
-        eventually 30 eval "! has_address $SPACE-sub2 192.168.56.3 && ! has_address $SPACE-sub2 192.168.57.3"
-    }
-    rehome "${up[@]}" --ssh-config "$MACHINES/ssh"
-    on sub2 'ip link add mine type veth peer name unused && ip link set mine up && ip link set mine down'
-
-    unplug
-    rehome heal
-    rehome wait healthy --timeout 60s
-
-    rehome down --no-report --quiet
-    unplug
-    rehome "${up[@]}" --ssh-config "$MACHINES/ssh"
-    [ -z "$(on sub2 'ip link show mine up; ip link show unused up')" ]
-}
-
 @test "a fault stays in the list while its host cannot be reached, or lacks its addresses" {
     rehome "${up[@]}" --ssh-config "$MACHINES/ssh"
     rehome kill sub1 --service callmanager --no-wait --quiet

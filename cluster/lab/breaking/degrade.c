@@ -42,9 +42,7 @@ static void put_variables(FILE *out, const struct cluster *c, struct proc_id id,
     const struct fault *f = context;
     struct proc_pid pid;
     bool down = proc_read(c, topology_name(&c->topology, id), &pid) == PROC_STATE_DEAD;
-    fprintf(out, "FAULT=%u KIND=%s MADE=%d PID=%d\n", f->id, fault_word(f->kind),
-            f->id != 0 && (f->step == FAULT_ACTIVE || f->step == FAULT_ENDS),
-            down ? 0 : (int)pid.pid);
+    fprintf(out, "FAULT=%u KIND=%s PID=%d\n", f->id, fault_word(f->kind), down ? 0 : (int)pid.pid);
 #define PUT(name, ...) \
     fprintf(out, #name "=%lld\n", (long long)fault_params_value(&f->params, FAULT_PARAMS_##name));
     FAULT_PARAMS_MAP(PUT)
@@ -73,7 +71,7 @@ int degrade_rot(const struct cluster *c, const struct fault *f, bool on)
 
 /* -- The standing delay. -- */
 
-/* The note is "LATENCY JITTER". Releases up to 1.3 wrote "made", which gives no parameters. */
+/* The note is "LATENCY JITTER". */
 bool degrade_find_delay(const struct cluster *c, struct fault *ret)
 {
     char note[NAME_LEN];

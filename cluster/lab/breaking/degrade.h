@@ -3,9 +3,8 @@
  * repeat, except `rot on`, and reconcile.h runs all the others.
  *
  * Besides the variables of script.h, a script gets FAULT and KIND, the number and the word of the
- * fault; MADE, which is 1 if the fault was made before; PID, or 0 if the process is down; each part
- * of the parameters as a number (LATENCY); and, of a link, FROM and TO: the address of the process,
- * and those of the other part. */
+ * fault; PID, or 0 if the process is down; each part of the parameters as a number (LATENCY); and,
+ * of a link, FROM and TO: the address of the process, and those of the other part. */
 #ifndef CLUSTER_LAB_BREAKING_DEGRADE_H
 #define CLUSTER_LAB_BREAKING_DEGRADE_H
 

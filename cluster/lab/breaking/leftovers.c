@@ -64,7 +64,7 @@ static void delete_key(struct operator_ask *ask, const struct topology *t)
 }
 
 struct keys {
-    bool all_read; /* false without a quorum, or with a leader of release 1.1 */
+    bool all_read; /* false without a quorum */
     uint32_t n;
     struct operator_ask found[WORKLOAD_KEYS]; /* the reads that returned a content */
     struct cluster_status status;
@@ -165,7 +165,7 @@ static int undo_run(struct operator_client *o, const struct cluster *c)
     TRY(retry_note_read(c, RETRY_NOTE_RUN, (uint64_t)c->began_us, note, sizeof note));
     const bool killed = note[0] != '\0';
 
-    /* A run of release 1.2 leaves no note, nor does one that ended without a quorum. */
+    /* A run that ended without a quorum leaves keys, but no note. */
     if (killed || order_recorders(o, OP_VERB_WORKLOAD, 0) || has_keys(o, c)) {
         end_workload(o);
         if (tick_interrupted()) {

@@ -30,12 +30,6 @@ bool userns_is_inside(void)
     return held.root >= 0 || access(MARKER, F_OK) == 0;
 }
 
-bool userns_is_flat(void)
-{
-    char path[PATH_MAX];
-    return held.root >= 0 && access(userns_path(STORE_OUTSIDE, path), F_OK) != 0;
-}
-
 const char *userns_path(const char *path, char ret[PATH_MAX])
 {
     if (held.root < 0) {
@@ -288,7 +282,7 @@ bool userns_join(struct userns found)
     }
 
     /* The kernel refuses the first if this process is in the outer one already. */
-    in_outer = !userns_is_flat() && enter_owner(inner);
+    in_outer = enter_owner(inner);
     const bool entered = in_outer || setns(inner, CLONE_NEWUSER) == 0;
     close(inner);
     return entered && keep_capabilities();

@@ -24,8 +24,6 @@ struct userns {
 
 /* Whether this process has created or joined such namespaces, or was started by a daemon. */
 bool userns_is_inside(void);
-/* Whether it has joined those of release 1.2, which made only the inner one. */
-bool userns_is_flat(void);
 /* Make both, and move this process into the outer one. false: see errno; it may be half way in. */
 bool userns_create(void);
 /* Find those in which the file `path` exists, through the process `likely` (0: none) or any other

@@ -25,6 +25,7 @@ rehome_library(host
         loopback.c
         machines.c
         out_file.c
+        old_peer.c
         owner.c
         page_server.c
         privileges.c
@@ -59,3 +60,4 @@ rehome_test(disk_witness USES host)
 rehome_test(proc USES host)
 rehome_test(ssh_path USES host)
 rehome_test(user_output USES host)
+set_source_files_properties(workdir.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")

@@ -108,14 +108,11 @@ static int plug(const struct cluster *c, bool in, struct backend_hosts *hosts)
     return script_set(c, &s, hosts);
 }
 
-/* A machine that release 1.2 unplugged has no rules, but its interfaces are down. */
 static bool plugged(const struct cluster *c, struct proc_id id)
 {
     const uint32_t host = topology_proc_of(&c->topology, id)->host;
-    struct machines_job job = machines_job(id,
-                                           "[ -n \"$(nft list table inet " PLUG_TABLE ")\" ] ||"
-                                           " [ -z \"$(ip -4 -o addr show up to %s.%u/32)\" ]",
-                                           host, c->block, host);
+    struct machines_job job =
+        machines_job(id, "[ -n \"$(nft list table inet " PLUG_TABLE ")\" ]", host);
 
     machines_run(c, &job, 1, MACHINES_ASK_MS);
     shell_output_free(&job.output);

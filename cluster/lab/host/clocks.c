@@ -309,9 +309,8 @@ int clocks_measure_again(const struct cluster *c, struct proc_id id)
     const bool answered = measure(c, id, &one);
     read_drift(c, one.name, &d);
 
-    /* A new boot is measured when the process starts. Release 1.1 stored no id of the boot. */
-    const bool same_boot = one.boot_id == d.answered.boot_id ||
-                           llabs(one.shift_us - d.last.at.shift_us) <= SAME_BOOT_US;
+    /* A new boot is measured when the process starts. */
+    const bool same_boot = one.boot_id == d.answered.boot_id;
     return note_drift(c, one.name, d.last.at.boot_us, answered && same_boot ? &one : NULL);
 }
 

@@ -1,5 +1,6 @@
 #include "cluster/lab/host/deploy.h"
 
+#include "cluster/lab/host/old_peer.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -21,6 +22,7 @@
 /* The exit codes of the checks that have a remedy. */
 #define NO_PROGRAM 100
 #define FOREIGN    101
+#define TOO_OLD    102
 
 /* Write shell commands that recreate the local file `path` on a machine. false: it cannot be
  * read. */
@@ -130,6 +132,7 @@ static void put_checks(FILE *out, const struct cluster *c, const struct machines
             " { echo 'it has the state of another cluster: %s/%s'; return %d; }\n",
             l->programs, proc_program(p->kind), l->programs, proc_program(p->kind), NO_PROGRAM,
             l->state, p->name, l->etc, l->owner, l->state, p->name, FOREIGN);
+    old_peer_put_check(out, l->programs, proc_program(p->kind), TOO_OLD);
 
     if (l->units) {
         fprintf(out,
@@ -210,13 +213,16 @@ static char *script(const struct cluster *c, const struct machines_layout *l,
 static int check_deployed(const struct cluster *c, const struct machines_job *job)
 {
     const int exit_code = job->err == ERR_INVALID ? job->output.code : 0;
-    if (exit_code != NO_PROGRAM && exit_code != FOREIGN) {
+    if (exit_code != NO_PROGRAM && exit_code != FOREIGN && exit_code != TOO_OLD) {
         return machines_check(c, job, "deploy the cluster");
     }
 
     const char *name = topology_name(&c->topology, job->to);
     char line[WORKDIR_PATH_MAX];
     shell_first_line(&job->output, line, sizeof line);
+    if (exit_code == TOO_OLD) {
+        return old_peer_refuse_host(name, line);
+    }
     if (exit_code == NO_PROGRAM) {
         return outcome_error(OUTCOME_IO, "install the packages there, and repeat the command",
                              "cannot deploy the cluster: %s: %s", name, line);

@@ -28,7 +28,7 @@ int rootless_begin(const struct cluster *c)
     }
 
     /* A command that plays several runs is inside from the first one on. */
-    if ((!userns_is_inside() || userns_is_flat()) && !userns_create()) {
+    if (!userns_is_inside() && !userns_create()) {
         return outcome_error(OUTCOME_PRIVILEGES, NULL, "cannot make a user namespace: %s",
                              strerror(errno));
     }
@@ -60,17 +60,6 @@ static bool find(const struct cluster *c, struct userns *ret)
     return userns_find(folder.st_uid, keeper.pid, path, ret);
 }
 
-/* The disks of release 1.2 lock their databases against everybody who is not among their mounts. */
-static bool reach_databases(const struct cluster *c)
-{
-    if (!c->disks || !userns_is_flat()) {
-        return true;
-    }
-
-    char folder[PATH_MAX];
-    return getcwd(folder, sizeof folder) != NULL && userns_enter() && chdir(folder) == 0;
-}
-
 int rootless_join(const struct cluster *c)
 {
     /* The backend is unknown if cluster.json is damaged. */
@@ -85,7 +74,7 @@ int rootless_join(const struct cluster *c)
 
     /* The owner decides what is mounted there, so root must run no program from it. */
     const bool is_owner = owner_become(c->folder, "/bin/sh") && geteuid() != 0;
-    if (!is_owner || !userns_join(found) || !reach_databases(c)) {
+    if (!is_owner || !userns_join(found)) {
         return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, outside any sandbox",
                              "cannot enter the user namespace of cluster '%s': %s", c->name,
                              strerror(errno));

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/old_peer.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/rootless.h"
 #include "cluster/terminal/advice.h"
@@ -487,6 +488,7 @@ int workdir_choose(const char *name_or_null, struct cluster *ret)
 int workdir_cluster(const char *name_or_null, struct cluster *ret)
 {
     TRY(workdir_choose(name_or_null, ret));
+    TRY(old_peer_check_cluster(ret));
     return rootless_join(ret);
 }
 
@@ -503,6 +505,7 @@ int workdir_save(const struct cluster *c, bool up)
                   c->private_block, "up", (int)up, "topology", hash, "began_us",
                   (json_int_t)c->began_us, "clock", (json_int_t)c->clock, "wall_us",
                   (json_int_t)c->wall_us, "again", json_text_of(c->again));
+    json_object_set_new(root, "version", json_string(REHOME_VERSION));
     json_object_set_new(root, "lan", json_string(c->lan));
     json_object_set_new(root, "disks", json_boolean(up && c->disks));
     char *text = json_dumps(root, JSON_INDENT(1));

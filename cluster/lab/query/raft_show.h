@@ -12,7 +12,7 @@ const char *raft_show_word(const struct cluster_status_proc *p);
 /* The same for a table, which has no other place to show that a node abstains. */
 const char *raft_show_cell(const struct cluster_status_proc *p);
 uint64_t raft_show_trails(const struct cluster_status *s, const struct cluster_status_proc *p);
-/* The last index on the node's disk; -1: unknown, as for a node of a release before 1.2. */
+/* The last index on the node's disk; -1: unknown, as in a recorded run. */
 int64_t raft_show_stored(const struct cluster_status *s, const struct cluster_status_proc *p);
 /* The state's hash at the applied index; NULL: the recording has none for that index. */
 const char *raft_show_hash(const struct cluster_status *s, const struct cluster_status_proc *p,

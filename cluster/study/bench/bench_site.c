@@ -37,7 +37,7 @@ static void write_nodes(uint32_t nodes, char text[TEXT_LEN])
              groups[min(nodes, (uint32_t)BENCH_SITE_NODES) - 1]);
 }
 
-/* Only what differs from the defaults, so that nodes of an earlier release can be measured. */
+/* Only what differs from the defaults, so that the last release can be measured too. */
 static void write_raft(const struct bench_site_size *size, char text[TEXT_LEN])
 {
     const bool many = size->nodes > MEMBERS_VOTERS_DEFAULT;

@@ -11,8 +11,7 @@
 
 /* As in Unified CM, the node stands above the CallManager's count: 5 bits, then 3 of the
  * incarnation, then 24 of the count. Three bits repeat soon, so each incarnation also counts from
- * another number (node_calls_before). Recorded runs and sides of older releases use this
- * formula. */
+ * another number (node_calls_before). Recorded runs depend on this formula. */
 uint32_t ged188_calls_number(struct call_id id)
 {
     const uint32_t incarnation = (uint32_t)(id.v >> 40 & 0xffffu) % 7;

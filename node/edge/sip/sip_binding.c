@@ -528,7 +528,7 @@ static void take_permission(struct sip_edge *e, const struct msg_station_fallbac
         return;
     }
 
-    /* A release up to 1.1 cannot probe, and answers BAD_REQUEST. */
+    /* Only BUSY says that the phone has answered the probe of its owner. */
     b->refused = probed ? m->reason == REASON_BUSY : m->reason != REASON_NONE;
     if (!b->refused) {
         b->take_until = instant_add(e->now, topology_register_wait(&e->config.topology->timers));

@@ -6,12 +6,11 @@
 uint64_t subscribers_of(const struct callmanager *cm, struct device_id device)
 {
     ASSERT(device.v <= cm->devices_n);
-    return cm->subscribers.of_all | cm->subscribers.of[device.v];
+    return cm->subscribers.of[device.v];
 }
 
 void subscribers_forget(struct callmanager *cm, uint64_t nodes)
 {
-    cm->subscribers.of_all &= ~nodes;
     for (uint32_t v = 0; v <= cm->devices_n; v++) {
         cm->subscribers.of[v] &= ~nodes;
     }
@@ -38,9 +37,6 @@ void subscribers_take(struct callmanager *cm, struct proc_id node,
 {
     if (!subscribers_is_change(m)) {
         subscribers_forget(cm, proc_set_of(node));
-        if (m->on && !m->selective) {
-            cm->subscribers.of_all |= proc_set_of(node);
-        }
     }
 
     for (uint32_t i = 0; i < m->add_n; i++) {
@@ -55,8 +51,7 @@ void subscribers_send_own(struct callmanager *cm, struct proc_id peer)
 {
     struct msg *msg = callmanager_out(cm, MSG_SDL_SUBSCRIBE, 0);
     struct msg_sdl_subscribe *m = &msg->sdl_subscribe;
-    *m = (struct msg_sdl_subscribe){.on = true,
-                                    .selective = !proc_set_has(cm->subscribers.of_all, cm->self)};
+    *m = (struct msg_sdl_subscribe){.on = true, .selective = true};
     world_send(cm->world, LINK_SDL, peer, msg);
 
     for (struct device_id id = {1}; id.v <= cm->devices_n; id.v++) {

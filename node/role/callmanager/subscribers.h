@@ -15,7 +15,6 @@ struct callmanager;
 
 /* Sets of nodes (proc_set.h), which may include this one. */
 struct subscribers {
-    uint64_t of_all; /* version 1 of the protocol cannot name devices */
     uint64_t of[DEVICES_MAX + 1];
 };
 

@@ -42,8 +42,8 @@ void opc_agent_release(struct opc *o, struct opc_agent *a);
  * began. The agent's events come from another node, so they may overtake the redirection. */
 bool opc_agent_was_rung(const struct opc *o, const struct opc_call *call,
                         const struct opc_leg *point);
-/* Whether the failure means that the agent's SIP phone refused the call, which a node of an older
- * release then ends. The events of the phone's leg may still be on their way. */
+/* Whether the failure means that the agent's SIP phone refused the call, and its node could
+ * not return the caller to the queue. The events of the phone's leg may still be on their way. */
 bool opc_agent_has_refused(const struct opc *o, const struct opc_call *call,
                            const struct msg_device_event *failed);
 /* Write the row of the leg in wrap-up, if there is one. `keep`: with its wrap-up data. */

@@ -82,10 +82,8 @@ static void draw_nonce(struct raft_greeting *g, enum side_of_wire own)
 {
     uint8_t *nonce = nonce_of(g, own);
     randombytes_buf(nonce, RAFT_GREETING_NONCE_LEN);
-    if (g->cluster != 0) {
-        memcpy(nonce + TAG_AT, tag, sizeof tag);
-        put_u64(nonce + CLUSTER_AT, g->cluster);
-    }
+    memcpy(nonce + TAG_AT, tag, sizeof tag);
+    put_u64(nonce + CLUSTER_AT, g->cluster);
 }
 
 /* Build the bytes that `prover` signs. `own` is this node's end of the connection. */
@@ -119,7 +117,9 @@ static enum err verify(const struct raft_greeting *g, enum side_of_wire own,
     if (crypto_auth_verify(proof, text, sizeof text, g->peer->key) != 0) {
         return ERR_PERMISSION;
     }
-    return ERR_OK;
+
+    const uint8_t *theirs = g->nonces + (own == DIALLER ? RAFT_GREETING_NONCE_LEN : 0);
+    return memcmp(theirs + TAG_AT, tag, sizeof tag) == 0 ? ERR_OK : ERR_VERSION;
 }
 
 static enum err check_magic(const uint8_t *bytes)
@@ -184,9 +184,8 @@ enum err raft_greeting_admit(const struct raft_greeting *g,
 uint64_t raft_greeting_other_cluster(const struct raft_greeting *g)
 {
     for (size_t at = 0; at < sizeof g->nonces && g->cluster != 0; at += RAFT_GREETING_NONCE_LEN) {
-        const uint8_t *nonce = g->nonces + at;
-        const uint64_t cluster = get_u64(nonce + CLUSTER_AT);
-        if (memcmp(nonce + TAG_AT, tag, sizeof tag) == 0 && cluster != g->cluster) {
+        const uint64_t cluster = get_u64(g->nonces + at + CLUSTER_AT);
+        if (cluster != g->cluster) {
             return cluster;
         }
     }

@@ -13,7 +13,7 @@
  * the two can compute: the Diffie-Hellman secret of their CURVE keys. No I/O happens here.
  *
  * The second half of a nonce is a tag and the id of the sender's cluster, which the proofs thus
- * cover. Releases before 1.5 send random bytes there, and take these for random, too. */
+ * cover. A node that is older than OLDEST_PEER sends random bytes there, and is refused. */
 #ifndef NODE_RUNTIME_RAFT_RAFT_GREETING_H
 #define NODE_RUNTIME_RAFT_RAFT_GREETING_H
 
@@ -83,14 +83,16 @@ MUST_CHECK enum err raft_greeting_answer(struct raft_greeting *g,
 
 /* Dialler: the ANSWER came; with the PROOF sent, the connection is good.
  *
- * Errors  ERR_INVALID, ERR_VERSION, ERR_PERMISSION  the listener is not the peer */
+ * Errors  ERR_INVALID, ERR_PERMISSION  the listener is not the peer
+ *         ERR_VERSION                  it is of a release that cannot run with this one */
 MUST_CHECK enum err raft_greeting_prove(struct raft_greeting *g,
                                         const uint8_t answer[RAFT_GREETING_ANSWER_LEN],
                                         uint8_t ret_proof[RAFT_GREETING_PROOF_LEN]);
 
 /* Listener: the PROOF came.
  *
- * Errors  ERR_PERMISSION  the dialler is not the peer */
+ * Errors  ERR_PERMISSION  the dialler is not the peer
+ *         ERR_VERSION     it is older than OLDEST_PEER */
 MUST_CHECK enum err raft_greeting_admit(const struct raft_greeting *g,
                                         const uint8_t proof[RAFT_GREETING_PROOF_LEN]);
 

@@ -41,7 +41,7 @@ module Pretend
       @networks.concat(override.networks) if name == "libvirt"
     end
 
-    def define(name)
+    def define(name, **)
       @machines << Machine.new(name)
       yield @machines.last
     end

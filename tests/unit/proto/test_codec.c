@@ -439,20 +439,13 @@ TEST(test_codec__a_frame_too_big_for_its_link_or_of_unknown_kind_is_refused)
     assert_int_equal(codec_frame_unpack(LINK_SDL, big, total, r, &got), ERR_UNKNOWN);
 }
 
-TEST(test_codec__adjacent_protocol_versions_understand_each_other)
+TEST(test_codec__this_protocol_version_and_the_next_understand_each_other)
 {
-    static const struct {
-        uint32_t spoken, version;
-        bool understood;
-    } cases[] = {
-        {1, 0, false}, {1, 1, true}, {1, 2, true}, {1, 3, false}, {1, UINT32_MAX, false},
-        {2, 0, false}, {2, 1, true}, {2, 3, true}, {2, 4, false}, {4, 2, false},
-        {4, 3, true},  {4, 4, true}, {4, 5, true}, {4, 6, false}, {4, UINT32_MAX, false},
-    };
-
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        assert_int_equal(codec_understands(cases[i].spoken, cases[i].version), cases[i].understood);
+    for (uint32_t version = 0; version <= CODEC_VERSION + 3; version++) {
+        assert_int_equal(codec_understands(CODEC_VERSION, version),
+                         version == CODEC_VERSION || version == CODEC_VERSION + 1);
     }
+    assert_true(codec_understands(CODEC_VERSION + 1, CODEC_VERSION));
 }
 
 TEST(test_codec__a_frame_of_the_next_version_is_understood)
@@ -464,7 +457,7 @@ TEST(test_codec__a_frame_of_the_next_version_is_understood)
     static const struct {
         uint32_t version;
         enum err plain, more;
-    } cases[] = {{CODEC_VERSION - 1, ERR_OK, ERR_UNKNOWN},
+    } cases[] = {{CODEC_VERSION - 1, ERR_VERSION, ERR_VERSION},
                  {CODEC_VERSION, ERR_OK, ERR_UNKNOWN},
                  {CODEC_VERSION + 1, ERR_OK, ERR_OK},
                  {CODEC_VERSION + 2, ERR_VERSION, ERR_VERSION}};

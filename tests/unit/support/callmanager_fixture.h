@@ -398,8 +398,18 @@ static inline void watch(struct cluster *c, uint16_t node)
 {
     static struct msg m;
     m.kind = MSG_SDL_SUBSCRIBE;
-    m.sdl_subscribe.on = true;
-    callmanager_message(&c->nodes[node].cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+    m.sdl_subscribe = (struct msg_sdl_subscribe){.on = true, .selective = true};
+    struct callmanager *cm = &c->nodes[node].cm;
+    callmanager_message(cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+
+    struct msg_sdl_subscribe *change = &m.sdl_subscribe;
+    for (uint32_t v = 1; v <= cm->devices_n; v++) {
+        change->add[change->add_n++].device.v = v;
+        if (change->add_n == MAX_device_ref || v == cm->devices_n) {
+            callmanager_message(cm, c->now, LINK_LOCAL, (struct proc_id){node}, &m);
+            change->add_n = 0;
+        }
+    }
     settle(c);
 }
 

@@ -1,4 +1,4 @@
-/* A fleet's media socket against peers that are not this program: SIP phones and older fleets. */
+/* A fleet's media socket against peers that are not this program: SIP phones. */
 #include "node/runtime/media.h"
 
 #include "node/base/directory.h"
@@ -244,14 +244,8 @@ TEST_WITH(test_media_rtp__silence_of_a_sip_peer_is_repeated_until_it_resumes, se
     close(phone);
 }
 
-TEST_WITH(test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form, set_up, tear_down)
+TEST_WITH(test_media_rtp__another_fleet_gets_a_short_packet_with_an_extension, set_up, tear_down)
 {
-    const struct {
-        uint8_t version, kind;
-        uint16_t seq;
-        uint32_t stamp, from, to;
-        uint64_t call;
-    } old = {.version = 0x80, .from = 2, .to = 1, .call = 1};
     uint8_t packet[RTP_PACKET_MAX + 1];
     topology.phones[1].fleet.v = 1; /* any other process: the test listens at its address */
     const int fleet = open_peer(host(topology.procs[0].host, MEDIA_PORT));
@@ -260,12 +254,5 @@ TEST_WITH(test_media_rtp__a_fleet_of_an_older_release_is_answered_in_its_form, s
     next_turn();
     assert_int_equal(take_packet(fleet, packet), 40);
     assert_int_equal(number_at(packet, 2), 0x9080); /* RTP with an extension */
-
-    deliver(fleet, &old, sizeof old);
-    next_turn();
-    assert_int_equal(take_packet(fleet, packet), sizeof old);
-    assert_memory_equal(packet + 8, &old.to, sizeof old.to);
-    assert_memory_equal(packet + 12, &old.from, sizeof old.from);
-    assert_int_equal(heard_by(1), 1);
     close(fleet);
 }

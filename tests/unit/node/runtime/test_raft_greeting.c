@@ -154,7 +154,20 @@ TEST(test_raft_greeting__an_invalid_public_key_is_refused)
     assert_int_equal(book.n, 0);
 }
 
-/* A node without an id greets as one of a release before 1.5 does. */
+/* Such a node has random bytes in place of the tag, and signs them. */
+TEST(test_raft_greeting__a_dialler_of_a_release_before_1_5_is_refused)
+{
+    struct ends e;
+    begin_handshake(&e);
+    randombytes_buf(e.dialler.nonces, RAFT_GREETING_NONCE_LEN);
+    memcpy(e.hello + sizeof e.hello - RAFT_GREETING_NONCE_LEN, e.dialler.nonces,
+           RAFT_GREETING_NONCE_LEN);
+
+    assert_int_equal(answer(&e), ERR_OK);
+    assert_int_equal(prove(&e), ERR_OK);
+    assert_int_equal(admit(&e), ERR_VERSION);
+}
+
 TEST(test_raft_greeting__both_ends_learn_of_another_cluster_if_both_know_theirs)
 {
     static const struct {

@@ -100,14 +100,6 @@ TEST_WITH(test_sip_edge__the_standby_claims_at_once_and_gives_the_phone_back, se
     assert_int_equal(sip_binding_epoch(&edges[2], desk), 0);
 }
 
-/* This fixture gives all of SDL to the CallManager, as release 1.1 does. */
-TEST_WITH(test_sip_edge__an_owner_that_cannot_probe_loses_the_phone_at_once, set_up, tear_down)
-{
-    enrol(1, ONE_FLOW);
-    enrol(2, ONE_FLOW);
-    assert_int_equal(owner(), 2);
-}
-
 TEST_WITH(test_sip_edge__a_phone_in_a_call_is_not_taken_back, set_up, tear_down)
 {
     put(c, 2, 2);

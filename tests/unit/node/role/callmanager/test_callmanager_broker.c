@@ -241,19 +241,6 @@ TEST(test_callmanager_broker__a_new_session_gets_the_present_subscription)
     cluster_free(c);
 }
 
-TEST(test_callmanager_broker__a_subscriber_of_version_1_gets_all_events)
-{
-    struct cluster *c = two_nodes();
-    watch_only(c, 1, 11);
-    subscribe(c, 3, &(struct msg_sdl_subscribe){.on = true});
-
-    talk(c, 11, 12);
-
-    assert_int_equal(hearers(c, 11), 1u << 1 | 1u << 3);
-    assert_int_equal(hearers(c, 12), 1u << 3);
-    cluster_free(c);
-}
-
 TEST(test_callmanager_broker__a_late_change_does_not_revive_a_subscription)
 {
     struct cluster *c = two_nodes();

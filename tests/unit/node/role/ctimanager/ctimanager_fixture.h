@@ -86,7 +86,7 @@ static inline void on_send(void *context, enum link link, struct proc_id peer,
         s->reach = msg->provider_reach;
     } else if (msg->kind == MSG_SDL_SUBSCRIBE) {
         const struct msg_sdl_subscribe *m = &msg->sdl_subscribe;
-        assert_true(m->on && m->selective); /* without `on`, version 1 would stop all events */
+        assert_true(m->on && m->selective); /* or release 1.5.0 sends all events, or none */
         c->subscribed = m->add_n + m->drop_n > 0 ? c->subscribed + m->add_n - m->drop_n : 0;
     }
 }
