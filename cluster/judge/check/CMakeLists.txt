@@ -23,6 +23,7 @@ rehome_library(check PURE
         history/outages.c
         history/expected_service.c
         history/raft_safety.c
+        history/revision.c
         history/sip_history.c
         history/agent_readiness.c
         history/standstill.c

@@ -41,64 +41,77 @@ static bool has_srst(const struct topology *t)
 }
 
 static const struct check invariants[] = {
-    {"REG-1", "An acknowledged registration is never lost", check_reg_1, always, has_phones},
-    {"REG-2", "Old epochs are refused, and new work needs a lease", check_reg_2, never, has_phones},
+    {"REG-1", "An acknowledged registration is never lost", check_reg_1, always, has_phones,
+     REVISION_ANY},
+    {"REG-2", "Old epochs are refused, and new work needs a lease", check_reg_2, never, has_phones,
+     REVISION_ANY},
     {"REG-3", "Registrations and lookups through any node are linearizable", check_reg_3, never,
-     always},
+     always, REVISION_ANY},
     /* conforms: 17 */
-    {"REG-4", "All replicas hold the same state at the same index", check_reg_4, never, always},
+    {"REG-4", "All replicas hold the same state at the same index", check_reg_4, never, always,
+     REVISION_ANY},
     {"REG-5", "A device that is gone leaves the registry and its node", check_reg_5, never,
-     has_phones},
+     has_phones, REVISION_1_2},
     {"HOME-1", "Every idle device finds the first living member of its group", check_home_1, always,
-     has_phones},
+     has_phones, REVISION_ANY},
     {"HOME-2", "A device leaves a healthy CallManager only to go home", check_home_2, never,
-     has_phones},
-    {"CALL-1", "Media of an established call never pauses", check_call_1, never, has_phones},
-    {"CALL-2", "A preserved call can only be hung up", check_call_2, never, has_phones},
+     has_phones, REVISION_ANY},
+    {"CALL-1", "Media of an established call never pauses", check_call_1, never, has_phones,
+     REVISION_ANY},
+    {"CALL-2", "A preserved call can only be hung up", check_call_2, never, has_phones,
+     REVISION_ANY},
     {"CALL-3", "An answered call survives the loss of a node", check_survival_call_3, never,
-     has_phones},
+     has_phones, REVISION_1_2},
     {"CALL-4", "A call reaches its number, has audio, and can be held and transferred",
-     check_service_call_4, never, has_phones},
-    {"CTI-1", "Every CTI event is applied once and in order", check_cti_1, never, has_phones},
+     check_service_call_4, never, has_phones, REVISION_1_3},
+    {"CTI-1", "Every CTI event is applied once and in order", check_cti_1, never, has_phones,
+     REVISION_ANY},
     /* conforms: 19 */
-    {"CTI-2", "A PG side uses its own CTI Manager only", check_cti_2, never, has_phones},
+    {"CTI-2", "A PG side uses its own CTI Manager only", check_cti_2, never, has_phones,
+     REVISION_ANY},
     /* conforms: 40 */
-    {"PG-1", "At most one active PG side per epoch", check_pg_1, never, has_phones},
+    {"PG-1", "At most one active PG side per epoch", check_pg_1, never, has_phones, REVISION_ANY},
     /* conforms: 28 */
-    {"PG-2", "The PG never fails back", check_pg_2, never, has_phones},
+    {"PG-2", "The PG never fails back", check_pg_2, never, has_phones, REVISION_ANY},
     /* conforms: 33 */
     {"MDS-1", "A controller side serves alone only with the device majority", check_mds_1, never,
-     has_phones},
+     has_phones, REVISION_ANY},
     /* conforms: 44 */
-    {"TCD-1", "Every call leg is accounted for, once", check_tcd_1, always, has_phones},
+    {"TCD-1", "Every call leg is accounted for, once", check_tcd_1, always, has_phones,
+     REVISION_ANY},
     /* conforms: 42 */
-    {"TCD-2", "A record never changes, and never vanishes", check_tcd_2, never, has_phones},
-    {"TCD-3", "Both loggers hold the same records", check_tcd_3, never, has_phones},
+    {"TCD-2", "A record never changes, and never vanishes", check_tcd_2, never, has_phones,
+     REVISION_ANY},
+    {"TCD-3", "Both loggers hold the same records", check_tcd_3, never, has_phones, REVISION_ANY},
     {"TCD-4", "A record has the caller, number, agent and times of its call", check_content_tcd_4,
-     never, has_phones},
+     never, has_phones, REVISION_1_2},
     /* conforms: 47 */
     {"AGT-1", "No call for an agent without a phone, no logout without cause", check_agent_1, never,
-     has_phones},
+     has_phones, REVISION_ANY},
     {"AGT-2", "No caller is lost to an agent who cannot answer", check_answer_agt_2, never,
-     has_phones},
+     has_phones, REVISION_1_1},
     {"AGT-3", "Idle agents become ready, and a waiting caller gets one", check_queue_agt_3, never,
-     has_phones},
+     has_phones, REVISION_1_3},
     {"RAFT-1", "At most one leader per term, and no other node serves", check_raft_1, has_phones,
-     always},
-    {"RAFT-2", "Terms and applied entries never go back on a node", check_raft_2, never, always},
-    {"RAFT-3", "A leader serves only with every committed entry", check_raft_3, never, always},
-    {"PROC-1", "No process dies unless it is told to", check_proc_1, never, always},
-    {"LIVE-1", "Healthy again within the bound", check_live_1, always, has_phones},
-    {"LIVE-2", "What can be served during a fault is served", check_live_2, never, has_phones},
+     always, REVISION_ANY},
+    {"RAFT-2", "Terms and applied entries never go back on a node", check_raft_2, never, always,
+     REVISION_ANY},
+    {"RAFT-3", "A leader serves only with every committed entry", check_raft_3, never, always,
+     REVISION_ANY},
+    {"PROC-1", "No process dies unless it is told to", check_proc_1, never, always, REVISION_ANY},
+    {"LIVE-1", "Healthy again within the bound", check_live_1, always, has_phones, REVISION_ANY},
+    {"LIVE-2", "What can be served during a fault is served", check_live_2, never, has_phones,
+     REVISION_1_2},
     {"ISL-1", "Within an island a device has one owner", check_island_1, always,
-     topology_has_islands},
+     topology_has_islands, REVISION_ANY},
     {"ISL-2", "After the heal the registry shows what the nodes serve", check_island_2, never,
-     topology_has_islands},
+     topology_has_islands, REVISION_ANY},
     {"ISL-3", "Every duplicate registration has a cause, and is reset", check_island_3, never,
-     topology_has_islands},
+     topology_has_islands, REVISION_ANY},
     {"CLI-1", "Every CTI client is told what happened", check_client_1, topology_has_own_clients,
-     has_cti_server},
-    {"SRST-1", "A branch router serves only phones without a node", check_srst_1, never, has_srst},
+     has_cti_server, REVISION_ANY},
+    {"SRST-1", "A branch router serves only phones without a node", check_srst_1, never, has_srst,
+     REVISION_ANY},
 };
 
 _Static_assert(sizeof invariants / sizeof invariants[0] < CHECK_FINDINGS_MAX, "each has room");
@@ -329,6 +342,26 @@ static void judge_promise(const struct history *h, struct cut_run *cut_run, cons
     check_report(result, VERDICT_INCONCLUSIVE, "this version has no rule '%s'", p->judge);
 }
 
+/* Of a rolling upgrade, only the time after the last node that was too old is judged. */
+static void judge_invariant(const struct history *h, struct cut_run *cut_run,
+                            const struct check *check, struct check_result *result)
+{
+    const int64_t from_us = revision_reached_us(h, check->since);
+    if (from_us == HISTORY_FOREVER) {
+        check_report(result, VERDICT_DOES_NOT_APPLY, "it needs nodes of release %s or later",
+                     revision_release(check->since));
+    } else if (from_us <= h->part.from_us) {
+        run_judge(h, cut_run, check->judge, result);
+    } else {
+        struct history upgraded = *h;
+        upgraded.part.from_us = from_us;
+
+        struct cut_run upgraded_cut = {.h = &upgraded};
+        run_judge(&upgraded, &upgraded_cut, check->judge, result);
+        cut_run_free(&upgraded_cut);
+    }
+}
+
 size_t check_part(const struct history *h, struct check_result results[CHECK_RESULTS_MAX])
 {
     struct cut_run cut_run = {.h = h};
@@ -337,7 +370,7 @@ size_t check_part(const struct history *h, struct check_result results[CHECK_RES
         const struct check *check = &invariants[i];
         if (check->applies(h->topology)) {
             result_init(&results[n], check->id, check->title, check->required(h->topology));
-            run_judge(h, &cut_run, check->judge, &results[n++]);
+            judge_invariant(h, &cut_run, check, &results[n++]);
         }
     }
 

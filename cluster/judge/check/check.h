@@ -2,6 +2,7 @@
 #ifndef CLUSTER_JUDGE_CHECK_CHECK_H
 #define CLUSTER_JUDGE_CHECK_CHECK_H
 
+#include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/verdict.h"
 
 #define CHECK_RESULTS_MAX 116 /* for the invariants, the promises, and missed steps */
@@ -27,6 +28,8 @@ struct check {
     bool (*required)(const struct topology *t);
     /* Whether the runs of this site have the check. */
     bool (*applies)(const struct topology *t);
+    /* A run of older nodes lacks the evidence or the behaviour, so the check does not apply. */
+    enum revision since;
 };
 
 const struct check *check_invariants(size_t *ret_n);

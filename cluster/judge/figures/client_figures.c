@@ -121,7 +121,6 @@ static void take_due(struct client_figures *c, const struct event *e)
     const int64_t number = writes ? event_write_due_request(e) : event_read_due_request(e);
     const int64_t late_us = writes ? event_write_due_late(e) : event_read_due_late(e);
 
-    c->retries = e->epoch != 0;
     waits_add(writes ? &c->writes : &c->reads, number,
               e->at.us - min(max(late_us, INT64_C(0)), e->at.us));
 }
@@ -141,15 +140,6 @@ static void take_done(struct client_figures *c, const struct event *e)
     }
 }
 
-/* The client of release 1.3 did not retry, so its later writes stand for the retries. */
-static void take_old_acknowledgement(struct client_figures *c, const struct event *e)
-{
-    struct waits *w = &c->writes;
-    for (; c->overtaken < w->n && w->at[c->overtaken].number <= event_request(e); c->overtaken++) {
-        w->at[c->overtaken].done_us = e->at.us;
-    }
-}
-
 const struct request *client_figures_take(struct client_figures *c, const struct event *e)
 {
     if (e->at.us < c->from_us) {
@@ -165,8 +155,6 @@ const struct request *client_figures_take(struct client_figures *c, const struct
         take_due(c, e);
     } else if (e->kind == EVENT_OPERATION_DONE) {
         take_done(c, e);
-    } else if (e->kind == EVENT_WRITE_ANSWERED && e->reason == REASON_NONE && !c->retries) {
-        take_old_acknowledgement(c, e);
     } else if (e->kind == EVENT_FAULT && !event_fault_is_outside(e) && c->at_fault.at == NULL) {
         begin_excerpt(&c->at_fault, &c->log, c->log.n);
     }

@@ -35,8 +35,6 @@ struct client_figures {
     struct request_log log;
     struct staleness staleness;
     struct waits_operation last_read; /* the staleness of the request that was answered last */
-    bool retries;
-    size_t overtaken; /* the writes before this one have succeeded */
 };
 
 /* Returns the request that the event asks or answers, valid until the next call; NULL if none. */

@@ -31,6 +31,7 @@ rehome_library(recording
         run_clock.c
         run_details.c
         run_events.c
+        old_writes.c
         run_figures.c
         run_settings.c
         run_tables.c

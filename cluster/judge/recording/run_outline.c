@@ -1,6 +1,7 @@
 #include "cluster/judge/recording/run_outline.h"
 
 #include "cluster/judge/recording/external_faults.h"
+#include "cluster/judge/recording/old_writes.h"
 #include "cluster/judge/recording/row_times.h"
 #include "cluster/judge/recording/trimmed_findings.h"
 #include "node/base/design.h"
@@ -125,6 +126,7 @@ static enum err outline_events(struct outliner *v)
 {
     struct run_outline *s = v->s;
     struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
+    struct old_writes writes = {0};
 
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
         row_times_take(v->row_times, e);
@@ -134,6 +136,7 @@ static enum err outline_events(struct outliner *v)
         }
         if (e->at.us >= s->from_us) {
             external_faults_take(outside, e);
+            old_writes_take(&writes, e);
         }
         if (e->at.us >= s->from_us && e->at.us <= s->until_us) {
             note_event(v, e);
@@ -145,6 +148,8 @@ static enum err outline_events(struct outliner *v)
         add_to_outline(v, &v->last);
     }
     add_outside(v, &outside);
+    run_events_rewind(s->events, writes.at, writes.done_n, NULL);
+    free(writes.at);
     return run_events_error(s->events);
 }
 

@@ -43,7 +43,7 @@ void trimmed_free(struct trimmed **t)
 
 /* -- The file. -- */
 
-/* Release 1.0.0 takes each of `findings` for a failure or a doubt, so a pass has only `cases`. */
+/* `findings` has the failures and doubts; a pass has only `cases`. */
 char *trimmed_head(const struct trimmed *t)
 {
     json_t *findings = json_array();

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
+#include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
@@ -12,8 +13,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-
-#define LOGGED_SINCE 3 /* of EVENT_SERVICE_REVISION */
 
 /* -- What serves. -- */
 
@@ -206,14 +205,14 @@ void calm_find(const struct history *h, struct calm *ret_calm)
     const struct unrests all = find_unrests(h);
     const int64_t margin_us = 2 * history_clock_margin_us(h);
     *ret_calm = (struct calm){.h = h, .periods = memory_new(all.n, sizeof(struct calm_period))};
-    ret_calm->logged = h->gaps == 0 && h->lines_gone == 0 &&
-                       expected_service_has_revision(h, LOGGED_SINCE, h->end_us);
+    ret_calm->logged =
+        h->gaps == 0 && h->lines_gone == 0 && revision_holds(h, REVISION_1_3, h->end_us);
 
     int64_t since = h->begin_us + TOLERANCE_CALM_US;
     for (size_t i = 0; i < all.n && h->gaps == 0 && h->lines_gone == 0; i++) {
         struct calm_period p = {.from = history_plus(since, margin_us),
                                 .until = all.at[i].from - margin_us};
-        if (p.from < p.until && expected_service_has_revision(h, LOGGED_SINCE, p.from)) {
+        if (p.from < p.until && revision_holds(h, REVISION_1_3, p.from)) {
             find_servers(h, &p);
             p.acts = logs_acts(h, p.from);
             ret_calm->periods[ret_calm->n++] = p;

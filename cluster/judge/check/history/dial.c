@@ -1,12 +1,10 @@
 #include "cluster/judge/check/history/dial.h"
 
-#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
-
-#define FORWARDS_LOGGED_SINCE 3 /* of EVENT_SERVICE_REVISION */
 
 bool dial_begins(const struct history *h, const struct event *e)
 {
@@ -54,7 +52,7 @@ bool dial_is_served(const struct history *h, const struct dial *dial)
 /* Whether the log has every forward that the call's node followed at `at`. */
 static bool logs_forwards(const struct history *h, struct call_id call, int64_t at)
 {
-    return h->gaps == 0 && expected_service_has_revision(h, FORWARDS_LOGGED_SINCE, at) &&
+    return h->gaps == 0 && revision_holds(h, REVISION_1_3, at) &&
            !outages_unlogged(h, call_id_owner(call), at, at + TOLERANCE_TRANSIT_US);
 }
 

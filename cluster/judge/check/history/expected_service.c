@@ -1,13 +1,12 @@
 #include "cluster/judge/check/history/expected_service.h"
 
+#include "cluster/judge/check/history/revision.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
 
 #include <string.h>
-
-#define PROMISED_SINCE 2 /* of EVENT_SERVICE_REVISION */
 
 #define WORDS(clause) clause, "by design: " clause
 static const struct {
@@ -114,22 +113,9 @@ static bool awaits_partner(const struct history *h, struct proc_id side, int64_t
     return start == NULL || start < e;
 }
 
-bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at)
-{
-    bool known = false;
-    PROC_SET_EACH (proc, proc_set_all(h->topology)) {
-        const struct event *start = last_by(h, EVENT_SERVICE_START, proc, at);
-        if (start != NULL && event_service_start_revision(start) < revision) {
-            return false;
-        }
-        known = known || start != NULL;
-    }
-    return known;
-}
-
 bool expected_service_is_promised(const struct history *h, int64_t at)
 {
-    return expected_service_has_revision(h, PROMISED_SINCE, at);
+    return revision_holds(h, REVISION_1_2, at);
 }
 
 /* -- The healthy part. -- */

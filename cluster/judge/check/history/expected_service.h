@@ -62,9 +62,8 @@ enum expected_service_obstacle expected_service_of_pair(const struct expected_se
 enum expected_service_obstacle expected_service_of_agent(const struct expected_service *p,
                                                          const struct topology_agent *agent);
 
-/* Whether all nodes have at least this EVENT_SERVICE_REVISION. */
-bool expected_service_has_revision(const struct history *h, int64_t revision, int64_t at);
-/* Whether all nodes are of a release that promises service during a fault. */
+/* Whether all nodes promise service during a fault. LIVE-1 and HOME-1 also judge the stored runs of
+ * nodes that did not, by the rules that are left. */
 bool expected_service_is_promised(const struct history *h, int64_t at);
 
 /* What a running process last logged: that it holds a lease; that its CallManager takes new calls,

@@ -9,7 +9,6 @@
 #include "node/base/minmax.h"
 
 #define RING_NO_ANSWER 19 /* the CallDisposition */
-#define OLD_RELEASE    "the node was of an older release, which lacks this rule"
 
 struct tally {
     uint64_t returned, lost, still_ready, preserved, rung;
@@ -30,11 +29,6 @@ static const struct event *start_before(const struct history *h, struct proc_id 
         e = history_last(h, EVENT_SERVICE_START, node, index_of(h, e));
     } while (e != NULL && strcmp(e->text, service_text(SERVICE_CALLMANAGER)) != 0);
     return e;
-}
-
-static bool is_old(const struct event *start)
-{
-    return start == NULL || event_service_start_revision(start) < 1;
 }
 
 /* -- The caller. -- */
@@ -131,8 +125,8 @@ static void judge_route(const struct history *h, const struct event *routed, str
         return;
     }
 
-    if (is_old(start_before(h, call_id_owner(routed->call), routed))) {
-        cases_excuse(&t->cases, 1, OLD_RELEASE);
+    if (start_before(h, call_id_owner(routed->call), routed) == NULL) {
+        (void)cases_skip(&t->cases, EXCUSE_UNLOGGED);
     } else if (refused && may_have_given_up(h, &o)) {
         cases_excuse(&t->cases, 1, "the caller may have hung up just as the phone refused");
     } else {
@@ -194,8 +188,8 @@ static const char *why_unknown(const struct history *h, const struct event *shar
 {
     const struct event *start = start_before(h, acked->proc, acked);
     const int64_t arrived = shared->at.us + TOLERANCE_TRANSIT_US;
-    if (is_old(start)) {
-        return OLD_RELEASE;
+    if (start == NULL) {
+        return cases_reason(EXCUSE_UNLOGGED);
     }
     if (start > shared || acked->at.us < arrived ||
         !connectivity_open(h, shared->proc, acked->proc, LINK_SDL, shared->at.us, arrived)) {

@@ -4,7 +4,6 @@
 
 #include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/dial.h"
-#include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/service.h"
@@ -359,7 +358,7 @@ static void judge_keys(struct content *c)
         const struct history_row *newer = b < h->rows + h->rows_n ? b : a;
         if (a->day != b->day || a->router_key != b->router_key || call_id_eq(a->call, b->call) ||
             strcmp(a->ani, b->ani) == 0 || newer >= h->rows + h->rows_n ||
-            !history_covers(h, newer->at_us) || !expected_service_is_promised(h, newer->at_us)) {
+            !history_covers(h, newer->at_us)) {
             continue;
         }
 
@@ -384,10 +383,6 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
          entry++) {
         if (entry->leg == UINT32_MAX || entry->found >= LEDGER_LOST) {
             continue; /* TCD-1 judges it */
-        }
-        if (!expected_service_is_promised(h, h->legs[entry->leg].begin_us)) {
-            cases_excuse(&ret->cases, entry->rows_n, cases_reason(EXCUSE_UNLOGGED));
-            continue;
         }
         for (uint32_t i = 0; i < entry->rows_n; i++) {
             judge_row(&c, entry, &h->rows[entry->rows[i]]);

@@ -287,8 +287,7 @@ static void judge_period(struct look *l, int64_t from, int64_t until)
         const int64_t next_us = next < h->events_n ? h->events[next].at.us : until;
         const int64_t skipped = (next_us - l->at) / bound * bound;
 
-        if (history_covers(h, l->at) && expected_service_is_promised(h, l->at) &&
-            !history_meddled(h, l->at - bound, l->until)) {
+        if (history_covers(h, l->at) && !history_meddled(h, l->at - bound, l->until)) {
             expected_service_init(&l->prospect, h, l->at);
             judge_devices(l);
             judge_callers(l);
@@ -324,8 +323,6 @@ void check_live_2(const struct history *h, struct check_result *ret)
     } else if (verdict == VERDICT_PASS) {
         check_report(ret, verdict, "all that could be served was, once a fault had lasted %lld ms",
                      bound_ms);
-    } else if (!expected_service_is_promised(h, h->end_us)) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of a release before 1.2.0");
     } else {
         check_report(ret, verdict, "no fault lasted %lld ms while anything could be served",
                      bound_ms);

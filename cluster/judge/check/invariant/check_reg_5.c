@@ -90,8 +90,7 @@ static bool is_excused(const struct history *h, const struct absence *a, int64_t
 
 static void judge_absence(const struct history *h, struct absence a, struct findings *f)
 {
-    if (!history_covers(h, a.from) || !is_listed(h, &a, a.from) ||
-        !expected_service_is_promised(h, a.from)) {
+    if (!history_covers(h, a.from) || !is_listed(h, &a, a.from)) {
         return;
     }
 
@@ -205,8 +204,7 @@ static void judge_reset(const struct history *h, const struct event *reset, stru
     /* In an island a node serves by its own claim, whatever the registry says. */
     struct device_info info;
     if (topology_has_islands(h->topology) || !history_covers(h, reset->at.us) ||
-        !topology_device_place(h->topology, reset->device, &info) || info.sip ||
-        !expected_service_is_promised(h, reset->at.us)) {
+        !topology_device_place(h->topology, reset->device, &info) || info.sip) {
         return;
     }
 
@@ -258,10 +256,8 @@ static void report(const struct history *h, const struct findings *f, struct che
         check_report(ret, verdict,
                      "%llu abandoned registrations and %llu outdated sessions ended in time",
                      (unsigned long long)f->left, (unsigned long long)f->ended);
-    } else if (expected_service_is_promised(h, h->end_us)) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     } else {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of an older release");
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     }
 }
 

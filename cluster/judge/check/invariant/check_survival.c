@@ -4,14 +4,13 @@
 
 #include "cluster/judge/check/history/consultation.h"
 #include "cluster/judge/check/history/disturbance.h"
-#include "cluster/judge/check/history/expected_service.h"
+#include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 
-#define COINCIDENCES_MAX  2 /* so many people may really hang up just as their node is lost */
-#define KEYS_LOGGED_SINCE 3 /* of EVENT_SERVICE_REVISION */
+#define COINCIDENCES_MAX 2 /* so many people may really hang up just as their node is lost */
 
 struct tally {
     uint64_t kept, dropped, coinciding;
@@ -54,7 +53,7 @@ static bool was_being_changed(const struct history *h, struct call_id call, int6
  * CTI, and only the desktops of a fleet log their own. rehome's own clients never ask for it. */
 static bool has_unlogged_keys(const struct history *h, const struct history_leg *leg)
 {
-    const bool is_old = !expected_service_has_revision(h, KEYS_LOGGED_SINCE, leg->end_us);
+    const bool is_old = !revision_holds(h, REVISION_1_3, leg->end_us);
     const bool real_clients = !h->topology->cti.own_clients.desktops;
 
     LEGS_EACH (party, history_call_legs(h, leg->call)) {
@@ -140,8 +139,6 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
         /* Of the legs that cannot be judged, only those that lost their node are cases. */
         if (sip_history_in_call(h, leg->call)) {
             cases_excuse(&ret->cases, leg->preserved, cases_reason(EXCUSE_OUTSIDER));
-        } else if (!expected_service_is_promised(h, leg->answer_us)) {
-            cases_excuse(&ret->cases, leg->preserved, cases_reason(EXCUSE_UNLOGGED));
         } else {
             judge_leg(h, leg, &t, &ret->cases);
         }

@@ -13,20 +13,16 @@ static enum verdict whole;
 /* The site of the good run has one controller side and one logger.
  * test_check_mds.c has runs with two. Its nodes are of an older revision than LIVE-2 and REG-5
  * need, which test_check_live.c and test_check_writes.c cover. So are they for the checks of
- * outcomes, which test_damage.c covers. */
+ * outcomes and AGT-2, which test_damage.c covers. */
 static enum verdict due(const struct check_result *result, enum verdict usual)
 {
-    if (strcmp(result->id, "MDS-1") == 0 || strcmp(result->id, "TCD-3") == 0 ||
-        strcmp(result->id, "LIVE-2") == 0 || strcmp(result->id, "REG-5") == 0) {
-        return VERDICT_DOES_NOT_APPLY;
-    }
-    return strstr("CALL-3 CALL-4 TCD-4 AGT-3", result->id) != NULL ? VERDICT_INCONCLUSIVE : usual;
+    const char *const left_out = "MDS-1 TCD-3 REG-5 LIVE-2 CALL-3 CALL-4 TCD-4 AGT-2 AGT-3";
+    return strstr(left_out, result->id) != NULL ? VERDICT_DOES_NOT_APPLY : usual;
 }
 
 TEST(test_check__a_good_run_passes_every_check)
 {
     good_run_make();
-    good_run_event(EVENT_CALL_RETURNED, GOOD_SUB1, 5000 * GOOD_MS)->device.v = 1;
     good_run_finish();
     results_n = good_run_results(results, &whole);
     assert_true(results_n > 16);

@@ -594,7 +594,6 @@ TEST(test_check_live__a_run_of_an_earlier_release_keeps_its_verdict)
     cut_from_leader(GOOD_SUB1, HEAL, 20 * S);
 
     assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
-    assert_int_equal(judged_by(check_live_2), VERDICT_DOES_NOT_APPLY);
 }
 
 /* -- HOME-1, in a run that ends during a fault. -- */

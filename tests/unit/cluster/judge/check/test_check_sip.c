@@ -241,8 +241,8 @@ TEST(test_check_sip__agt_2_excuses_a_lost_caller_only_at_a_node_of_an_older_rele
         e->call = call;
         e->reason = REASON_NO_ANSWER;
         good_run_finish();
-        expect("AGT-2", revision == 0 ? VERDICT_INCONCLUSIVE : VERDICT_FAIL,
-               revision == 0 ? "" : "1 caller was lost");
+        expect("AGT-2", revision == 0 ? VERDICT_DOES_NOT_APPLY : VERDICT_FAIL,
+               revision == 0 ? "release 1.1.0" : "1 caller was lost");
         history_free(&good);
     }
 }

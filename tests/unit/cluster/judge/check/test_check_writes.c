@@ -1,4 +1,5 @@
 /* REG-3 on forwards and settings, and REG-5. Times are milliseconds. */
+#include "cluster/judge/check/check.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "node/base/workload_key.h"
 
@@ -341,11 +342,47 @@ TEST(test_check_writes__reg_5_knows_that_a_recovery_empties_the_registry)
     }
 }
 
+/* REG-5 as a verdict has it, so with the column `since` of its table. */
+static struct check_result reg_5_of_run(void)
+{
+    static struct check_result results[CHECK_RESULTS_MAX];
+    enum verdict verdict;
+    good_run_finish();
+    const size_t n = check_run(&good, NULL, 0, results, &verdict);
+    history_free(&good);
+
+    size_t i = 0;
+    while (strcmp(results[i].id, "REG-5") != 0) {
+        assert_true(++i < n);
+    }
+    return results[i];
+}
+
 TEST(test_check_writes__reg_5_leaves_the_runs_of_older_releases_alone)
 {
-    phone_is_released_at(60000, 1);
+    phone_is_released_at(60000, REVISION_1_1);
     phone_gives_up_at(10000);
-    expect(check_reg_5, VERDICT_DOES_NOT_APPLY, "");
+
+    const struct check_result reg_5 = reg_5_of_run();
+    assert_int_equal(reg_5.verdict, VERDICT_DOES_NOT_APPLY);
+    assert_string_equal(reg_5.observed, "it needs nodes of release 1.2.0 or later");
+}
+
+TEST(test_check_writes__reg_5_judges_a_rolling_upgrade_from_its_last_node_on)
+{
+    for (int late = 0; late < 2; late++) {
+        phone_is_released_at(60000, REVISION_1_2);
+        phone_gives_up_at(10000);
+
+        struct event *start = good_run_event(EVENT_SERVICE_START, GOOD_PUB, 4000 * GOOD_MS);
+        strcpy(start->text, "ctimanager");
+        start->value2 = REVISION_1_1;
+        start = good_run_event(EVENT_SERVICE_START, GOOD_PUB, (late ? 20000 : 5000) * GOOD_MS);
+        strcpy(start->text, "ctimanager");
+        start->value2 = REVISION_1_2;
+
+        assert_int_equal(reg_5_of_run().verdict == VERDICT_FAIL, !late);
+    }
 }
 
 /* sub1 learns from a snapshot, at 12 s, that it has lost the phone. */

@@ -91,16 +91,6 @@ TEST_WITH(test_client_figures__a_write_that_never_succeeds_counts_until_the_end,
     assert_int_equal(sum_of(&client.writes, 2000).max, 1900 * MS);
 }
 
-TEST_WITH(test_client_figures__in_an_old_run_a_later_write_stands_for_the_retry, NULL, tear_down)
-{
-    logs(EVENT_WRITE_DUE, 100, (struct event){.value = 1});
-    logs(EVENT_WRITE_DUE, 200, (struct event){.value = 2});
-    logs(EVENT_WRITE_ANSWERED, 150, (struct event){.value = 1, .reason = REASON_ROLLED_BACK});
-    writes(2, 210, 0);
-
-    assert_int_equal(sum_of(&client.writes, 2000).max, 110 * MS);
-}
-
 TEST_WITH(test_client_figures__a_span_has_the_operations_that_wait_in_it, NULL, tear_down)
 {
     for (int64_t i = 1; i <= 9; i++) {

@@ -421,3 +421,36 @@ TEST(test_runfile__a_file_without_the_amounts_of_faults_gains_them_when_it_is_co
     load_free(&loaded);
     tear_down();
 }
+
+TEST(test_runfile__in_a_run_of_1_3_a_later_write_stands_for_the_retry)
+{
+    good_run_make();
+    for (int64_t request = 1; request <= 4; request++) {
+        struct event *due = good_run_event(EVENT_WRITE_DUE, GOOD_FLEET, 5000 * GOOD_MS + request);
+        due->value = request;
+        due->epoch = request == 1 ? 500 : 0; /* the first is of a client that retries */
+    }
+    struct event *answer = good_run_event(EVENT_WRITE_ANSWERED, GOOD_FLEET, 5100 * GOOD_MS);
+    answer->value = 2;
+    answer->reason = REASON_ROLLED_BACK;
+    good_run_event(EVENT_WRITE_ANSWERED, GOOD_FLEET, 5200 * GOOD_MS)->value = 3;
+    good_run_finish();
+
+    good_files_folder(dir);
+    open_run();
+    good_files_write(dir, 0, INT64_MAX);
+    follow();
+    assert_int_equal(load_run(run, &good_topology, &loaded), ERR_OK);
+
+    uint32_t done = 0;
+    for (const struct event *e = loaded.events; e < loaded.events + loaded.history.events_n; e++) {
+        if (e->kind == EVENT_OPERATION_DONE) {
+            assert_int_equal(e->at.us, 5200 * GOOD_MS);
+            done |= 1u << e->value;
+        }
+    }
+    assert_int_equal(done, 1u << 2 | 1u << 3);
+
+    load_free(&loaded);
+    tear_down();
+}
