@@ -163,10 +163,12 @@ keeps_verdict() { # RELEASE
     # A corrected result: these releases gave TCD-3 a verdict where there was no second logger to compare.
     corrected='(.checks[] | select(.id == "TCD-3" and .observed == "there is one logger") | .verdict) = "does not apply"'
     jq -S "$corrected | $verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
+    calls=$(jq .ledger.calls "$REHOME_HOME/runs/latest/verdict.json")
     "$REHOME" check latest --json >"$BATS_TEST_TMPDIR/now.json"
     jq -S --slurpfile old "$BATS_TEST_TMPDIR/then" "$verdicts | with_entries(select(.key | in(\$old[0])))" \
         "$BATS_TEST_TMPDIR/now.json" >"$BATS_TEST_TMPDIR/now"
     diff "$BATS_TEST_TMPDIR/then" "$BATS_TEST_TMPDIR/now"
+    [ "$(jq .ledger.calls "$BATS_TEST_TMPDIR/now.json")" = "$calls" ]
     run --separate-stderr "$REHOME" status --run latest --at fault+0.5s --json
     [ "$(jq -r '.nodes[] | select(.name == "sub1").state' <<<"$output")" = down ]
     [ "$("$REHOME" tcd --run latest --json | jq '.rows | length')" -gt 10 ]

@@ -88,29 +88,28 @@ static void open_leg(const struct topology *t, const struct event *begin, struct
 static void add_open_legs(struct load *l, const struct topology *t)
 {
     struct history *h = &l->history;
-    size_t n = h->legs_n;
-    size_t begins = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        begins += h->events[i].kind == EVENT_CALL_BEGIN;
-    }
-
-    struct history_leg *legs = memory_more(l->legs, n + begins + 1, sizeof legs[0]);
-    l->leg_ids = memory_more(l->leg_ids, n + begins + 1, sizeof l->leg_ids[0]);
-    l->legs = legs;
-    h->legs = legs;
-
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
+    struct history_leg *open = NULL;
+    size_t open_n = 0, capacity = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
         if (e->kind == EVENT_CALL_BEGIN && e->device.v > 0 && e->device.v <= h->devices_n &&
             !sip_history_is(h, e->device) &&
             history_leg(h, e->device, e->call, HISTORY_FOREVER) == NULL) {
-            l->leg_ids[n] = INT64_MAX;
-            open_leg(t, e, &legs[n++]);
+            open = memory_grow(open, open_n, &capacity, sizeof *open);
+            open_leg(t, e, &open[open_n++]);
         }
     }
 
-    h->legs_n = n;
+    /* The index points into the legs, so they may move only when it is gone. */
     history_free(h);
+    l->legs = memory_more(l->legs, h->legs_n + open_n + 1, sizeof l->legs[0]);
+    l->leg_ids = memory_more(l->leg_ids, h->legs_n + open_n + 1, sizeof l->leg_ids[0]);
+    h->legs = l->legs;
+    for (size_t i = 0; i < open_n; i++) {
+        l->leg_ids[h->legs_n] = INT64_MAX;
+        l->legs[h->legs_n++] = open[i];
+    }
+
+    free(open);
     history_prepare(h);
 }
 
