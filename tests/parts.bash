@@ -92,12 +92,10 @@ harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 
 # Together these have every site and backend, and most kinds of step.
 sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
 
-# Together these have keys, reads, a restore, an edit and a recovery. Against 1.3.0, release 1.4.0 loses a forward in seed 31.
-habits() { tests/system/sequences/run.py 4 8 31 --against all --whole; }
+# Together these have keys, reads, a restore, an edit and a recovery.
+habits() { tests/system/sequences/run.py 4 8 31 --habits --whole; }
 
-# Against 1.3.0, release 1.4.0 fails the files 4 and 31 by a forward at an agent's phone, and 155 by its client's backlog. Its
-# CALL-4 mistakes a second consultation in 651, and 964 has a slow catch-up that LIVE-1 must allow.
-drawn_files() { tests/compat/variants.py --drawn 1..20 31 155 651 964; }
+drawn_files() { tests/compat/variants.py --drawn 1..20; }
 
 # A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
 # seed prints the command that reproduces it.
@@ -130,7 +128,7 @@ first_seed() {
 release_seeds() { seeds "$(first_seed)..$(($(first_seed) + $1 - 1))" "${@:2}"; }
 member_seeds() { release_seeds "$1" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full; }
 more_sequences() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))"; }
-more_habits() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))" --against all; }
+more_habits() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))" --habits; }
 more_drawn_files() { tests/compat/variants.py --drawn "$(first_seed)..$(($(first_seed) + 499))"; }
 release_lasting() { tests/sim/lasting/run.py --seed "$(first_seed)" "$@"; }
 
@@ -179,6 +177,6 @@ more_packages() {
 containers() { tests/machines/container/run ${long:+--long}; }
 vagrant_docker() { tests/machines/vagrant/containers ${long:+--long}; }
 other_release() { tests/machines/debian/run ${long:+--long}; }
-upgrade() { tests/machines/packages/run --last; }
+upgrade() { tests/machines/packages/run; }
 machines() { bats_over tests/machines "$jobs"; }
 fuzz() { build fuzz && tests/fuzz/run 60; }

@@ -22,7 +22,7 @@ with() {
     printf '  - {%s}\n' "$@"
 }
 
-@test "without --hard a seed draws the faults that it drew in 1.1.0" {
+@test "without --hard a seed draws the faults that it drew in the last release" {
     sum() { draw "$@" | grep '{at:' | cksum; }
     [ "$(sum --seed 1)" = "3023495550 881" ]
     [ "$(sum --seed 7 --duration 10m --lose-quorum)" = "2671521829 9216" ]
@@ -30,7 +30,7 @@ with() {
     [[ "$(draw --seed 1)" != *snapshot_every* ]]
 }
 
-@test "after its single faults, --hard draws those that it drew in 1.2.0, at the same distances" {
+@test "after its single faults, --hard draws those that it drew in the last release, at the same distances" {
     sum() {
         draw --hard "$@" | grep '{at:' | grep -v 'fault: replace' | tail -n +4 |
             awk '{ if (NR == 1) first = $3 + 0; $3 = sprintf("%.2f", $3 - first); print }' | cksum

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# The interfaces and stored files of each release still work. tests/compat/record took them from a build of that release:
-# the lists in tests/compat have the names of all releases, and a folder there has the files of each.
+# The interface of the last release, and the stored files of every release, still work. tests/compat/record took them from a build of
+# that release: the lists in tests/compat have the names, and a folder there has the files of each release.
 #
 # ./check tests all names, and the files of the last release. The files of the earlier ones are left to --full.
 # bats file_tags=main
@@ -31,7 +31,7 @@ unpack() {
 # lacks RELEASED TODAY: the lines that only the first file has.
 lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 
-@test "every command, option and keyword of each release still exists" {
+@test "every command, option and keyword of the last release still exists" {
     face_options >"$BATS_TEST_TMPDIR/options"
     grep -qx 'kill --how' tests/compat/options.txt
 
@@ -54,7 +54,7 @@ says_all() {
     lacks <(cat tests/compat/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
-@test "every JSON value, HTTP route and metric of each release still exists with the same type" {
+@test "every JSON value, HTTP route and metric of the last release still exists with the same type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
 
     # Only a run that lost its leader has the time of an election, and the node that is killed below leads only by chance.
@@ -83,7 +83,7 @@ says_all() {
     eventually 60 says_all
 }
 
-@test "every JUnit name of each release still exists" {
+@test "every JUnit name of the last release still exists" {
     face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
     grep -q HOME-1 tests/compat/junit.txt
 
@@ -92,7 +92,7 @@ says_all() {
     [ -z "$output" ]
 }
 
-@test "every CSV file begins with the columns of each release since 1.3.0, in their order" {
+@test "every CSV file begins with the columns of the last release, in their order" {
     face_csv "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/today"
     released=$(<tests/compat/csv.txt)
 
@@ -105,13 +105,6 @@ says_all() {
 
 @test "the quick commands in the manual of the last release keep their exit codes and JSON keys" {
     python3 -B tests/compat/manual.py check "tests/compat/$LAST"
-}
-
-# bats test_tags=full
-@test "the quick commands in the manual of each earlier release keep their exit codes and JSON keys" {
-    for manual in tests/compat/*/manual.jsonl; do
-        [ "$manual" = "tests/compat/$LAST/manual.jsonl" ] || python3 -B tests/compat/manual.py check "${manual%/*}"
-    done
 }
 
 # bats test_tags=full

@@ -1,7 +1,7 @@
-"""Draws a scenario and its site as a user might write them from docs/reference/scenarios.md of a release.
+"""Draws a scenario and its site as a user might write them from docs/reference/scenarios.md of the last release.
 
-A field or step that came after 1.3.0 is drawn only for the releases that have it. A file is about calls or about
-replication. Its subject makes the fields and steps likely that a user would combine, which a draw from everything hardly ever does."""
+A file is about calls or about replication. Its subject makes the fields and steps likely that a user would combine, which a draw from
+everything hardly ever does."""
 from collections.abc import Callable
 
 from draw_site import Fields, Site, SiteDraw
@@ -79,12 +79,10 @@ class ScenarioDraw(SiteDraw):
         """Any number is forwarded to any other, and calls go on."""
         number = self.one_of(self.site.phones)
         value = self.one_of(self.site.phones if self.chance(0.8) else [*self.site.dialled, "off", "9999"])
-        write = {"step": "write", "target": self.node()} | self.since((1, 4, 0), {"number": number, "value": value} if self.chance(0.7) else {})
+        write = {"step": "write", "target": self.node()} | ({"number": number, "value": value} if self.chance(0.7) else {})
         return [write, self.step("look_on")]
 
     def read(self) -> Steps:
-        if self.version < (1, 4, 0):
-            return self.write()
         return [{"step": "read", "target": self.node(), "number": self.one_of(self.site.phones),
                  **self.optional(0.5, read=self.one_of(["local", "linearizable"]))}]
 
@@ -175,7 +173,7 @@ class ScenarioDraw(SiteDraw):
         if kind == "clock":
             return {"target": self.target(), "skew": f"{self.one_of('+-')}{self.within(1, 3600)}s"}
         if kind in ("crash", "power") and self.chance(0.2):
-            return {"target": self.one_of(self.site.servers if self.version >= (1, 4, 0) else self.site.nodes), "wipe": True}
+            return {"target": self.one_of(self.site.servers), "wipe": True}
         return {"target": self.target()}
 
     def faults(self) -> Fields:
@@ -207,11 +205,9 @@ class ScenarioDraw(SiteDraw):
                                 partition=[self.one_of(["refuse", "islands"])])
         fields |= self.optional(0.2, promises=[{"id": "MINE", "judge": self.one_of(PROMISES), "text": "It holds"}])
 
-        newer = self.optional(0.25, reads=self.within(1, 50), read=self.one_of(["local", "linearizable"]),
-                              client_timeout=f"{self.within(1, 60000)}ms", fickle_percent=self.percent())
-        if self.version >= (1, 5, 0):
-            newer |= self.optional(0.2, read_at=self.one_of(["leader", "follower"]))
-        return fields | self.since((1, 4, 0), newer)
+        fields |= self.optional(0.25, reads=self.within(1, 50), read=self.one_of(["local", "linearizable"]),
+                                client_timeout=f"{self.within(1, 60000)}ms", fickle_percent=self.percent())
+        return fields | self.optional(0.2, read_at=self.one_of(["leader", "follower"]))
 
     def exercise(self) -> Fields:
         servers = [f"S{n + 1}" for n in range(self.within(1, 7))]
@@ -223,7 +219,7 @@ class ScenarioDraw(SiteDraw):
         return {"servers": len(servers), **({"raft": raft} if raft else {}), "when": steps}
 
     def draw(self) -> dict[str, Fields]:
-        if self.version >= (1, 5, 0) and self.chance(0.1):
+        if self.chance(0.1):
             return {"mine.yaml": self.exercise()}
 
         self.scenario |= self.options()
@@ -232,5 +228,5 @@ class ScenarioDraw(SiteDraw):
 
 
 def draw(seed: int, version: Version) -> dict[str, Fields]:
-    """The content of each file, by its name. The scenario is mine.yaml."""
+    """The content of each file, by its name. The scenario is mine.yaml. A seed draws other files for each release."""
     return ScenarioDraw(seed, version).draw()

@@ -41,14 +41,10 @@ def numbers_from(first: str, count: int) -> list[str]:
 class SiteDraw(Chance):
     def __init__(self, seed: int, version: Version) -> None:
         super().__init__(f"{seed} {version}")
-        self.version = version
 
     def optional(self, share: float, **fields: Any) -> Fields:
         """Each of the fields, with that chance."""
         return {name: value for name, value in fields.items() if self.chance(share)}
-
-    def since(self, version: Version, fields: Fields) -> Fields:
-        return fields if self.version >= version else {}
 
     def percent(self) -> int:
         return 0 if self.chance(0.15) else self.within(1, 100)
@@ -88,15 +84,13 @@ class SiteDraw(Chance):
         for share in self.some_of(self.shuffled(["hold_percent", "transfer_percent", "conference_percent"])):
             traffic[share] = min(self.percent(), left)
             left -= traffic[share]
-        return traffic | self.since((1, 4, 0), self.optional(0.2, fickle_percent=self.percent()))
+        return traffic | self.optional(0.2, fickle_percent=self.percent())
 
     def raft(self) -> Fields:
         fields = self.optional(0.3, election_timeout=f"{self.within(150, 1000)}ms", election_spread=f"{self.within(20, 1000)}ms",
                                heartbeat=f"{self.within(10, 30)}ms", pre_vote=self.chance(0.3), fast_failover=self.chance(0.3),
                                voters=self.within(3, 7), snapshot_every=self.within(64, 5000), snapshot_keeps=self.within(1, 64))
-        if self.version >= (1, 5, 0):  # a draw for an older release would change all its files
-            fields |= self.optional(0.5, reads=self.one_of(["entry", "index"]))
-        return fields
+        return fields | self.optional(0.5, reads=self.one_of(["entry", "index"]))
 
     def servers(self, site: Site) -> Fields:
         hosts = iter(range(1, 255))

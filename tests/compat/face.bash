@@ -1,5 +1,5 @@
-# face: lists the public interface of the command $REHOME, one item on each line, sorted. Every later release must
-# keep all items of an earlier one (tests/command/released.bats).
+# face: lists the public interface of the command $REHOME, one item on each line, sorted. A build must keep all items of
+# the last release (tests/command/released.bats). An item that an upgrade step of the changelog takes away is deleted from its list.
 
 # face_add NEW KEPT: adds the items of the five lists in the folder NEW to those in KEPT. It takes no item away.
 face_add() {

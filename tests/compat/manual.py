@@ -4,8 +4,7 @@ manual.py record CHECKOUT FOLDER   runs the commands of the checkout's pages, an
                                    FOLDER/manual.jsonl, and the example files in FOLDER/manual.tar.xz
 manual.py check FOLDER             runs them again; exit 1 if one ends with another code, or its JSON lacks a key
 
-Only commands that need no cluster are kept. Scenarios and chaos run in virtual time, and for one seed.
-The manual of 1.0.0 has the exit codes of its pages, and the keys that 1.1.0 printed."""
+Only commands that need no cluster are kept. Scenarios and chaos run in virtual time, and for one seed."""
 import itertools
 import json
 import os

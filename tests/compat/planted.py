@@ -13,7 +13,6 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "system" / "sequences"
 import releases
 from against import Comparison
 from document import yaml_of
-from draw_scenario import draw
 from drawn import Drawn
 from player import Played
 from releases import Release, correction_for
@@ -56,12 +55,6 @@ class Files(unittest.TestCase):
     def test_a_tight_limit_that_both_builds_miss_is_no_difference(self):
         drawn = self.drawn(fails("STEP: home", "[ $((seed % 8)) = 1 ]"), there=fails("STEP: home", "[ $((seed % 16)) = 0 ]"))
         self.assertFalse(drawn.compare().differs)
-
-    def test_a_release_gets_no_field_that_came_after_it(self):
-        def has_reads(version):
-            return any("reads" in draw(seed, version)["mine.yaml"] for seed in range(50))
-
-        self.assertEqual((has_reads((1, 3, 0)), has_reads((1, 4, 0))), (False, True))
 
 
 class StandIn:

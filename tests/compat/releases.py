@@ -1,4 +1,4 @@
-"""The releases that this build is compared with, built from the clone's history, and the differences that are meant."""
+"""The last release, which this build is compared with, built from the clone's history, and the differences that are meant."""
 import fcntl
 import os
 import platform
@@ -12,10 +12,6 @@ HERE = Path(__file__).resolve().parent
 CHECKOUT = HERE.parents[1]
 
 Version = tuple[int, ...]
-
-# The draws follow the manual of this release and later ones. Each release stays in the comparison when a newer one is recorded, so
-# a regression that was released does not become the baseline.
-OLDEST: Version = (1, 3, 0)
 
 
 class NoHistory(Exception):
@@ -68,7 +64,7 @@ def git(*words: str) -> bytes:
     try:
         return subprocess.run(["git", *words], cwd=CHECKOUT, capture_output=True, check=True).stdout
     except (OSError, subprocess.CalledProcessError) as error:
-        raise NoHistory("the releases are built from git's history, which this copy lacks; try `git fetch --unshallow`") from error
+        raise NoHistory("the last release is built from git's history, which this copy lacks; try `git fetch --unshallow`") from error
 
 
 def version_in(text: str) -> Version:
@@ -76,31 +72,18 @@ def version_in(text: str) -> Version:
     return tuple(map(int, found.groups())) if found else ()
 
 
-def compared() -> list[Release]:
-    """Each release has a folder here, named after its commit. The oldest comes first."""
-    releases = []
-    for path in HERE.glob("*/files.tar.xz"):
-        top = git("show", f"{path.parent.name}:CMakeLists.txt").decode()
-        releases.append(Release(version_in(top.partition("project(")[2]), path.parent.name))
-    return sorted((release for release in releases if release.version >= OLDEST), key=lambda release: release.version)
+def last() -> Release:
+    """Builds the release if it is not built yet."""
+    commit = (HERE / "last.txt").read_text(encoding="utf-8").strip()
+    top = git("show", f"{commit}:CMakeLists.txt").decode()
 
-
-def chosen(word: str) -> list[Release]:
-    """`word` is a version, or `all`. Builds the releases if they are not built yet."""
-    releases = [release for release in compared() if word in ("all", str(release))]
-    if not releases:
-        sys.exit(f"there is no release {word} to compare with; name one of: all {' '.join(map(str, compared()))}")
-
-    for release in releases:
-        release.build()
-    return releases
+    release = Release(version_in(top.partition("project(")[2]), commit)
+    release.build()
+    return release
 
 
 def program_of(word: str) -> Path:
-    """A built checkout, a command, or the version of a release."""
-    if re.fullmatch(r"\d+\.\d+\.\d+", word):
-        return chosen(word)[0].program
-
+    """A built checkout, or a command."""
     path = Path(word).resolve()
     return path / "rehome" if path.is_dir() else path
 

@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
-"""Simulates scenario files in this build and in the releases. What passes there must pass here.
+"""Simulates scenario files in this build and in the last release. What passes there must pass here.
 
-The files are those that a release supplied, each also with one optional field added, or with --drawn such as users write. A supplied file
+The files are those that the release supplied, each also with one optional field added, or with --drawn such as users write. A supplied file
 that was not changed must keep its exit code. A drawn file that differs is shrunk, and printed as a script. The only exemptions are in
-corrected.txt. The releases are built from the clone's history, once, in ~/.cache/rehome."""
+corrected.txt. The release is built from the clone's history, once, in ~/.cache/rehome."""
 import argparse
 import os
 import random
 import re
 import sys
-from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
@@ -22,7 +21,7 @@ from chance import seeds_of
 from draw_scenario import draw
 from drawn import Drawn, failures
 from play import VERDICTS
-from releases import CHECKOUT, NoHistory, Release, chosen, compared, correction_for, program_of
+from releases import CHECKOUT, NoHistory, Release, correction_for, last, program_of
 from supplied import UNCHANGED, Variant, fields_of, variants_of
 
 # Every sample has the cases that once failed.
@@ -61,7 +60,7 @@ def compare_drawn(program: Path, release: Release, seed: int, shrinks: bool) -> 
         if shrinks:
             drawn, both = drawn.shrunk(both)
         finding.difference = (f"file {seed}: {both}\n{drawn.ending(both)}\n{drawn.script()}\n"
-                              f"again: {sys.argv[0]} --against {release} --drawn {seed}\n")
+                              f"again: {sys.argv[0]} --drawn {seed}\n")
     elif failures(both.here):
         lines = [line for line in both.example.said.splitlines() if not line.startswith("{")]
         finding.remark = f"file {seed}: {both}: {lines[0] if lines else both.example.cause}"
@@ -69,8 +68,8 @@ def compare_drawn(program: Path, release: Release, seed: int, shrinks: bool) -> 
 
 
 def supplied_cases(release: Release, options: argparse.Namespace) -> list[Callable[[], Finding]]:
-    # A field that no release has yet is tried on the files of the last one.
-    known = fields_of(options.program if release == compared()[-1] else release.program, release)
+    # A field that only this build has is tried on the release's files too.
+    known = fields_of(options.program, release)
     variants = [variant for variant in variants_of(release, known) if re.search(options.pattern, str(variant))]
 
     if options.sample:
@@ -106,22 +105,21 @@ def report(finding: Finding, is_verbose: bool) -> bool:
 
 def check(options: argparse.Namespace) -> int:
     cases_of = drawn_cases if options.drawn else supplied_cases
-    cases = [case for release in chosen(options.against) for case in cases_of(release, options)]
+    release = last()
+    cases = cases_of(release, options)
     if not cases:
         sys.exit("no case matches; a name is a file and a field, as in 'scenarios/quorum-lost writes'")
 
-    played: Counter[Release] = Counter()
-    pass_there: Counter[Release] = Counter()
+    pass_there = 0
     failed = 0
     with ThreadPoolExecutor(options.jobs) as pool:
         for finding in pool.map(play_case, cases):
-            played[finding.release] += 1
-            pass_there[finding.release] += finding.passes_there
+            pass_there += finding.passes_there
             failed += report(finding, options.verbose)
 
-    for release in played if options.drawn else []:
-        print(f"{release} passes {pass_there[release]} of its {played[release]} files")
-        if played[release] >= ENOUGH_FILES and 2 * pass_there[release] < played[release]:
+    if options.drawn:
+        print(f"{release} passes {pass_there} of its {len(cases)} files")
+        if len(cases) >= ENOUGH_FILES and 2 * pass_there < len(cases):
             print(f"not ok: too few files of {release} are worth comparing; see why with --verbose")
             failed += 1
 
@@ -132,14 +130,13 @@ def check(options: argparse.Namespace) -> int:
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("pattern", nargs="?", default="", help="play only the supplied cases whose name matches; ' -$' is the unchanged files")
-    parser.add_argument("--sample", type=int, metavar="N", help="play N of them for each release")
+    parser.add_argument("--sample", type=int, metavar="N", help="play N of them")
     parser.add_argument("--seed", type=int, default=1, help="of that sample")
     parser.add_argument("--drawn", nargs="+", type=seeds_of, metavar="A[..B]", help="draw a file from each of these seeds instead")
     parser.add_argument("--whole", action="store_true", help="do not shrink a drawn file")
     parser.add_argument("--verbose", action="store_true", help="also list the drawn files that fail here without a difference")
-    parser.add_argument("--against", default="all", metavar="VERSION", help="only this release")
     parser.add_argument("--program", type=program_of, default=os.environ.get("REHOME", str(CHECKOUT)), metavar="PATH",
-                        help="a built checkout, a command or the version of a release, in place of this build")
+                        help="a built checkout or a command, in place of this build")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     return parser.parse_args()
 

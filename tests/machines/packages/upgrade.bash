@@ -1,12 +1,10 @@
-# upgrade: the stages of tests/machines/packages/run that upgrade a running cluster from each release in tests/compat, as docs/reference/packages.md
-# says. A release's packages are built from its commit, once, and kept in ~/.cache/rehome.
+# upgrade: the stages of tests/machines/packages/run that upgrade a running cluster from the last release, as docs/reference/packages.md
+# says. The release's packages are built from its commit, once, and kept in ~/.cache/rehome.
 #
 # shellcheck disable=SC2154 # the names of tests/machines/packages/run
 
 upgrade_cache=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/released/$(root_suite)
-
-upgrade_releases() { (cd tests/compat && printf '%s\n' */ | tr -d /); }
-upgrade_last_release() { cat tests/compat/last.txt; }
+upgrade_release=$(<tests/compat/last.txt)
 
 upgrade_build() { # upgrade_build COMMIT
     local source=$work/source built=$upgrade_cache/$1
@@ -90,9 +88,9 @@ all_was_understood() {
         jq -c '[.events[] | select(.text | test("^[a-z]+: (?!not permitted)"))]' | tee /dev/stderr | jq_true '. == []'
 }
 
-upgrade_from() { # upgrade_from COMMIT
+a_cluster_of_the_last_release_is_upgraded_host_by_host() {
     local target=1030
-    start_release "$1" && rows >"$work/rows.before" || return
+    start_release "$upgrade_release" && rows >"$work/rows.before" || return
     install_over_the_release && restart_one_by_one || return
 
     [ -z "$(comm -23 <(sort "$work/rows.before") <(rows | sort))" ] || { echo "records are gone or changed"; return 1; }
@@ -114,7 +112,7 @@ down_passes() {
 
 up_again() { rehome up --backend ssh --topology "$work/topology.yaml" --ssh-config "$(hosts_ssh)"; }
 
-# What 1.0.0 added must work within the limits of the units, and with the secrets that `up` puts on the hosts.
+# These must work within the limits of the units, and with the secrets that `up` puts on the hosts.
 the_upgraded_cluster_takes_sip_cti_and_a_desktop_server() {
     on pub ip address add "$hosts_visible.61/24" dev visible && on pub ip address add "$hosts_private.61/24" dev private || return
     sed -i 's/^phones:$/&\n  - {number: 7101, group: home, sip: {secret: s3cret}}/' "$work/topology.yaml"

@@ -1,13 +1,12 @@
 """Draws what users type on an ordinary day, under traffic: forwards, keys, reads, backups, edits and scenarios, around one bad hour.
 
-These sequences are typed to releases too, so no command is interrupted, and each step says if it needs a release after 1.3.0."""
+These sequences are typed to the last release too, so no command is interrupted."""
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 
 from cluster import Cluster
 from draw import Draw
 from properties import Properties, need
-from releases import version_in
 from steps import AwaitHomes, AwaitLeader, Backup, Command, CopyFolder, Down, Linger, LoseDisk, Sequence, Step, Up, Write, type_checked
 
 PHONES = [str(number) for number in range(1001, 1021)]
@@ -39,15 +38,12 @@ EDITS: dict[str, list[str]] = {
 
 @dataclass
 class Read(Step):
-    """Reads a forward or a setting, which 1.4.0 added."""
+    """Reads a forward or a setting."""
     key: str
     node: str
     kind: str
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
-        if version_in(cluster.run(["--version"]).out) < (1, 4, 0):
-            return
-
         words = ["forward", self.key] if self.key.isdigit() else ["config", "get", self.key]
         result = type_checked(cluster, properties, [*words, "--node", self.node, "--read", self.kind, "--json"])
         if result.code == 0 and self.kind == "linearizable":

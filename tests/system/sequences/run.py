@@ -15,8 +15,8 @@ Prints a line for each sequence, a script that repeats each failed one, and `N p
 # With --hosts, which needs root, a sequence runs on ssh hosts that also go off, come back, reboot, or lose only ssh. After each step,
 # every host that answers has the rules of the listed faults, and after `down --destroy` each is as it was. No folder is lost there.
 #
-# With --against, a seed draws the habits of users instead (habits.py), and a release gets the same commands. What passes there must pass
-# here, and what is kept there must be kept here (against.py).
+# With --habits, a seed draws the habits of users instead (habits.py), and the last release gets the same commands. What passes there must
+# pass here, and what is kept there must be kept here (against.py).
 #
 # A new kind of step is a class in steps.py and a method in draw.py. It changes what the seeds draw, so choose those of ./check anew.
 import argparse
@@ -37,7 +37,7 @@ from draw import draw
 from habits import draw_habits
 from hosts import HostsCluster, draw_on_hosts
 from player import Played, Player, stopping
-from releases import CHECKOUT, NoHistory, Release, chosen, program_of
+from releases import CHECKOUT, NoHistory, Release, last, program_of
 from steps import Unplayable
 
 
@@ -45,17 +45,17 @@ def failure_of(seed: int, played: Played, options: argparse.Namespace) -> str:
     again = [sys.argv[0], str(seed)]
     if options.hosts:
         again.append("--hosts")
-    if options.against:
-        again += ["--against", options.against]
+    if options.habits:
+        again.append("--habits")
 
     # ./check shows the end of a log, so the reason follows the script.
     return f"\n\n{played.script}\n{played.violation}\nagain: {' '.join(again)}"
 
 
-def try_seed(seed: int, releases: list[Release], options: argparse.Namespace) -> tuple[str, str]:
+def try_seed(seed: int, release: Release | None, options: argparse.Namespace) -> tuple[str, str]:
     """Returns passed, failed or skipped, and the text to print."""
     draws = draw_on_hosts if options.hosts else draw
-    sequence = draw_habits(seed) if releases else draws(seed)
+    sequence = draw_habits(seed) if release else draws(seed)
     player = Player(seed, sequence, HostsCluster if options.hosts else Cluster)
     began = time.monotonic()
 
@@ -65,12 +65,12 @@ def try_seed(seed: int, releases: list[Release], options: argparse.Namespace) ->
         if played.violation:
             outcome, details = "failed", failure_of(seed, played, options)
 
-        for release in releases:
+        if release:
             differs, text = Comparison(player, options.program, release, played).tell(shrinks=not options.whole)
             details += text
             if differs:
                 outcome = "failed"
-                details += f"again: {sys.argv[0]} {seed} --against {release}"
+                details += f"again: {sys.argv[0]} {seed} --habits"
     except Unplayable as reason:
         outcome, details = "skipped", f"\n  {str(reason).strip()}"
 
@@ -82,21 +82,21 @@ def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("seeds", nargs="+", type=seeds_of, metavar="A[..B]")
     parser.add_argument("--program", type=program_of, default=CHECKOUT / "rehome", metavar="PATH",
-                        help="a built checkout, a command or the version of a release")
+                        help="a built checkout or a command")
     parser.add_argument("--jobs", type=int, default=3, metavar="N", help="clusters at a time (default: 3)")
     parser.add_argument("--keep", type=Path, metavar="DIR", help="keep the files of each sequence with a violation in DIR/SEED")
-    parser.add_argument("--whole", action="store_true", help="do not shrink a sequence that differs from a release")
+    parser.add_argument("--whole", action="store_true", help="do not shrink a sequence that differs from the release")
 
     kind = parser.add_mutually_exclusive_group()
     kind.add_argument("--hosts", action="store_true", help="on ssh hosts, which also fail; needs root")
-    kind.add_argument("--against", metavar="VERSION|all", help="draw users' habits, and type them to that release too")
+    kind.add_argument("--habits", action="store_true", help="draw users' habits, and type them to the last release too")
     return parser.parse_args()
 
 
 def main() -> int:
     try:
         options = parse()
-        releases = chosen(options.against) if options.against else []
+        release = last() if options.habits else None
     except NoHistory as reason:
         print(f"skip: {reason}")
         return 0
@@ -107,7 +107,7 @@ def main() -> int:
 
     counts: Counter[str] = Counter()
     with ThreadPoolExecutor(options.jobs) as pool:
-        tries = [pool.submit(try_seed, seed, releases, options) for seeds in options.seeds for seed in seeds]
+        tries = [pool.submit(try_seed, seed, release, options) for seeds in options.seeds for seed in seeds]
         for done in as_completed(tries):
             outcome, text = done.result()
             counts[outcome] += 1
