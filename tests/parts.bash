@@ -85,17 +85,64 @@ doc_tests() { bats_over tests/command "$jobs" 'docs,!long,!no-program' ${long:+'
 # The browser's tests are among them, and making the page installs their driver.
 stub() { page_source >/dev/null && tests/meta/stub/run; }
 
-sanitized_cases() { REHOME=$PWD/build/dev/cluster/command/rehome tests/sim/regress/run; }
-procedures() { tests/sim/procedures/run "1..${long:+2}10"; }
+scenarios() {
+    if [ -n "$long" ]; then tests/system/scenario/run --long 1; else tests/system/scenario/run --basic; fi
+}
+
+gross_bugs() {
+    if [ -n "$long" ]; then tests/meta/gross/run.py; else tests/meta/gross/run.py --quick; fi
+}
+
+procedures() {
+    if [ -n "$long" ]; then tests/sim/procedures/run --supplied 1..3; else tests/sim/procedures/run 1..10; fi
+}
+
 harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 10; }
 
-# Together these have every site and backend, and most kinds of step.
-sequences() { tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500; }
+# Each version has 100,000 seeds of its own, so that a release test gives one result. tests/search plays new ones.
+first_seed() {
+    local major minor patch
+    IFS=. read -r major minor patch < <(sed -nE 's/^project\(rehome VERSION ([0-9.]+) .*/\1/p' CMakeLists.txt)
+    echo $((((major * 100 + minor) * 100 + patch) * 100000))
+}
 
-# Together these have keys, reads, a restore, an edit and a recovery.
-habits() { tests/system/sequences/run.py 4 8 31 --habits --whole; }
+# version_seeds COUNT: the first so many of them, as a range.
+version_seeds() { echo "$(first_seed)..$(($(first_seed) + $1 - 1))"; }
 
-drawn_files() { tests/compat/variants.py --drawn 1..20; }
+sequences() {
+    if [ -n "$long" ]; then
+        tests/system/sequences/planted.py && tests/system/sequences/run.py "$(version_seeds 40)"
+    else
+        # Together these have every site and backend, and most kinds of step.
+        tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500
+    fi
+}
+
+habits() {
+    if [ -n "$long" ]; then
+        tests/system/sequences/run.py "$(version_seeds 40)" --habits
+    else
+        # Together these have keys, reads, a restore, an edit and a recovery.
+        tests/system/sequences/run.py 4 8 31 --habits --whole
+    fi
+}
+
+old_files() {
+    if [ -n "$long" ]; then tests/compat/variants.py; else tests/compat/variants.py --sample 15; fi
+}
+
+drawn_files() {
+    if [ -n "$long" ]; then tests/compat/variants.py --drawn "$(version_seeds 500)"; else tests/compat/variants.py --drawn 1..20; fi
+}
+
+lasting() {
+    local run=tests/sim/lasting/run.py
+    if [ -n "$long" ]; then
+        "$run" --seed "$(first_seed)" loss --sample 150 && "$run" --seed "$(first_seed)" --sample 250
+    else
+        "$run" --sample 40
+    fi
+}
 
 # A fixed range of seeds, and a few derived from the commit hash, so that one commit gives one result. A failing
 # seed prints the command that reproduces it.
@@ -114,23 +161,15 @@ simulation() {
     return "$status"
 }
 
-seeds() { ./rehome sim --quiet --seeds "$@"; }
-some_seeds() { seeds 1..5 --sip && seeds 1..5 --cti && seeds 1..5 --islands && seeds 1..20; }
-
-# Each version has 100,000 seeds of its own, so that a release test gives one result. tests/search plays new ones.
-first_seed() {
-    local major minor patch
-    IFS=. read -r major minor patch < <(sed -nE 's/^project\(rehome VERSION ([0-9.]+) .*/\1/p' CMakeLists.txt)
-    echo $((((major * 100 + minor) * 100 + patch) * 100000))
+play() { ./rehome sim --quiet --seeds "$@"; }
+seeds() {
+    local edges=1..5 plain=1..20
+    if [ -n "$long" ]; then
+        edges=$(version_seeds 200) plain=$(version_seeds 600)
+        play "$edges" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full || return
+    fi
+    play "$edges" --sip && play "$edges" --cti && play "$edges" --islands && play "$plain"
 }
-
-# release_seeds COUNT OPTION...
-release_seeds() { seeds "$(first_seed)..$(($(first_seed) + $1 - 1))" "${@:2}"; }
-member_seeds() { release_seeds "$1" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full; }
-more_sequences() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))"; }
-more_habits() { tests/system/sequences/run.py "$(first_seed)..$(($(first_seed) + 39))" --habits; }
-more_drawn_files() { tests/compat/variants.py --drawn "$(first_seed)..$(($(first_seed) + 499))"; }
-release_lasting() { tests/sim/lasting/run.py --seed "$(first_seed)" "$@"; }
 
 # Random faults on real processes: two minutes on each of three sites, and a hard run.
 short_campaign() {
@@ -143,16 +182,22 @@ short_campaign() {
     return "$status"
 }
 
+chaos() { short_campaign && tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 && tests/system/chaos/members; }
+
 # Compare the reported figures of 200 chaos runs and 30 losses with probe calls and the call log.
-truth_over() { cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py "$1"; }
-truth() { truth_over "1..${long:+1}200"; }
-more_truth() { truth_over 201..400; }
+truth() {
+    local range=1..200
+    [ -z "$long" ] || range=201..400
+    cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py "$range"
+}
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
-damage() { REHOME_DAMAGE_SEEDS=9301..9312 with_more_seeds test_damage; }
-one_fault() { REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault; }
-pieces() { REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces; }
+damage() {
+    REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces &&
+        REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault &&
+        REHOME_DAMAGE_SEEDS=9301..9312 with_more_seeds test_damage
+}
 
 week() {
     if [ -n "$long" ]; then tests/system/soak/week; else tests/system/soak/week 4; fi
@@ -177,6 +222,5 @@ more_packages() {
 containers() { tests/machines/container/run ${long:+--long}; }
 vagrant_docker() { tests/machines/vagrant/containers ${long:+--long}; }
 other_release() { tests/machines/debian/run ${long:+--long}; }
-upgrade() { tests/machines/packages/run; }
-machines() { bats_over tests/machines "$jobs"; }
+machines() { tests/system/sequences/run.py 1..6 --hosts && bats_over tests/machines "$jobs"; }
 fuzz() { build fuzz && tests/fuzz/run 60; }

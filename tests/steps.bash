@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Runs the parts of a table like that in ./check, each into a log, and prints their results.
-# A row is NAME GROUP LANE NEEDS COMMAND. The functions before steps_begin must work in bash 3.2.
+# A row is NAME GROUP[,GROUP] LANE NEEDS COMMAND. The functions before steps_begin must work in bash 3.2.
 
 steps_refuse_unknown() { # TABLE NAMES
     local name known=""
@@ -16,11 +16,13 @@ steps_refuse_unknown() { # TABLE NAMES
 
 # steps_needs TABLE GROUPS NAMES: the most that one of these parts needs.
 steps_needs() {
-    local name group needs all=""
-    while read -r name group _ needs _; do
-        if [ -n "$name" ] && [[ " $2 " == *" $group "* || " $3 " == *" $name "* ]]; then
-            all+=" $needs"
-        fi
+    local name groups group needs all=""
+    while read -r name groups _ needs _; do
+        for group in ${groups//,/ }; do
+            if [[ " $2 " == *" $group "* || " $3 " == *" $name "* ]]; then
+                all+=" $needs"
+            fi
+        done
     done <<<"$1"
 
     case $all in
@@ -120,7 +122,7 @@ steps_run_named() { # TABLE NAME
 }
 
 steps_lane() { # TABLE GROUP LANE
-    awk -v group="$2" -v lane="$3" '$2 == group && $3 == lane' <<<"$1"
+    awk -v group="$2" -v lane="$3" 'index("," $2 ",", "," group ",") && $3 == lane' <<<"$1"
 }
 
 steps_run_group() { # TABLE GROUP

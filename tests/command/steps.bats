@@ -13,11 +13,11 @@ setup() {
 END
     cat >>check <<'END'
 parts='
-  last    main  alone     check  part last
-  first   main  waits     check  part first
-  beside  main  computes  check  part beside
-  other   full  waits     full   part other
-  rare    name  -         long   part rare
+  last    main       alone     check  part last
+  first   main       waits     check  part first
+  beside  main       computes  check  part beside
+  other   full,long  waits     full   part other
+  rare    name       -         long   part rare
 '
 part() { . "./$1"; echo "$1" >>ran; }
 steps_refuse_unknown "$parts" "$2" || exit 64
@@ -57,6 +57,13 @@ ran() { [ "$(paste -sd ' ' ran)" = "$1" ]; }
     [ "${lines[-1]}" = "0 passed, 1 failed, 1 skipped" ]
 }
 
+@test "a part of two groups runs in either" {
+    run -0 bash check full ""
+    run -0 bash check long ""
+    ran "other other"
+    [ "${lines[0]}" = "needs full" ]
+}
+
 @test "named parts run in the order given" {
     run -0 bash check "" "rare first"
     ran "rare first"
@@ -79,5 +86,5 @@ ran() { [ "$(paste -sd ' ' ran)" = "$1" ]; }
         declare -F "$command" >/dev/null || [ -x "$command" ]
         n=$((n + 1))
     done < <(sed -n "/^parts='/,/^'/{/^ /p}" check)
-    [ "$n" -ge 70 ]
+    [ "$n" -ge 40 ]
 }
