@@ -45,7 +45,7 @@ struct search {
 static const struct {
     const char *kind, *word, *text;
 } others[] = {
-    {"class of the ledger", "ok", "the rows of the leg are those that were predicted"},
+    {"class of the ledger", "ok", "the leg has one complete row"},
     {"class of the ledger", "truncated",
      "a row was written at the failure with the data known at that time"},
     {"class of the ledger", "split",
@@ -55,7 +55,7 @@ static const struct {
     {"class of the ledger", "waiting",
      "a row is still in a PG side's outbox, because a fault keeps it from the controller"},
     {"class of the ledger", "lost", "a required row is missing; must be zero"},
-    {"class of the ledger", "duplicate", "a row is duplicated; must be zero"},
+    {"class of the ledger", "duplicate", "a row is repeated, or is one too many; must be zero"},
     {"class of the ledger", "unexplained", "a row that no leg accounts for; must be zero"},
     {"check", CHECK_STEP, "only if a step of the scenario timed out, or could not be done"},
     {"check", STEP_CHECKS_LAPSE, "a fault was missing on a host, so the run cannot be judged"},

@@ -73,15 +73,14 @@ rehome_library(check PURE
         ledger/custody.c
         ledger/duplicates.c
         ledger/expect.c
-        ledger/expect_faults.c
-        ledger/expect_queue.c
-        ledger/expect_sequence.c
         ledger/ledger.c
         ledger/match.c
         ledger/missed_legs.c
         ledger/stored_rows.c
+        ledger/surplus.c
         ledger/tracked_legs.c
         ledger/truncated.c
+        ledger/unlogged_legs.c
         promise/incident.c
         promise/incident_leg.c
         promise/promise.c
@@ -116,7 +115,7 @@ rehome_test(tracked_legs USES check good_run)
 rehome_test(connectivity USES check good_run)
 rehome_test(ledger USES check good_run)
 rehome_test(ledger_faults USES check good_run)
-rehome_test(ledger_pause USES check good_run)
+rehome_test(ledger_counts USES check good_run)
 rehome_test(check USES good_judged)
 rehome_test(check_agent USES good_judged)
 rehome_test(check_client USES good_judged)

@@ -122,12 +122,6 @@ bool history_silences(const struct history_outage *outage)
     return outage->degraded || history_hangs(outage);
 }
 
-bool history_hits_network(const struct history_outage *outage)
-{
-    enum fault_target target = fault_row(outage->fault)->target;
-    return outage->degraded && target != FAULT_TARGET_DISK && target != FAULT_TARGET_CLOCK;
-}
-
 static void clear_derived(struct history *h)
 {
     h->moves = NULL;
@@ -142,7 +136,6 @@ static void clear_derived(struct history *h)
     h->sessions = NULL;
     h->outages = NULL;
     h->windows = NULL;
-    h->both = NULL;
     h->standstills = NULL;
     h->ledger = NULL;
     h->index = (struct history_index){0};
@@ -165,7 +158,6 @@ void history_prepare(struct history *h)
 
     h->outages_n = 0;
     h->windows_n = 0;
-    h->both_n = 0;
     clear_derived(h);
 
     history_index_make(h);
@@ -191,7 +183,6 @@ void history_free(struct history *h)
     free(h->sessions);
     free(h->outages);
     free(h->windows);
-    free(h->both);
     free(h->standstills);
     history_index_free(&h->index);
 

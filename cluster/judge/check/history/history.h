@@ -115,20 +115,7 @@ struct history_window {
     uint32_t pair;
     struct proc_id before, after;
     int64_t from, until;
-    /* When the new side got the grant. From then on it learns of calls, phone by phone. */
-    int64_t seen_from;
-    /* If the old side, or its CTI Manager's node, resumed from a pause before the side gave up
-     * control: until when the side may have received queued events. Otherwise `from`. */
-    int64_t queued_until;
-    bool injected;  /* an operator caused it, by a fault or a planned switch */
-    bool unwritten; /* the side died with no synced standby, so its calls have no rows */
-};
-
-/* A period in which both sides of a pair were active: one had the grant, while the other had not
- * yet learned of that grant and kept control. */
-struct history_both {
-    uint32_t pair;
-    int64_t from, until;
+    bool injected; /* an operator caused it, by a fault or a planned switch */
 };
 
 /* A period in which the machine stalled and ran no process (standstill.h). */
@@ -220,7 +207,7 @@ struct history {
 
     /* Filled in by history_prepare. */
     int64_t begin_us, end_us; /* of the recording; the judges treat it as "now" */
-    uint32_t devices_n, outages_n, windows_n, both_n;
+    uint32_t devices_n, outages_n, windows_n;
     struct history_outage *outages; /* in the order of their start */
     /* outages_n plus the harmless ones (fault_event.h), which come last and in the same order. They
      * are for lists of the faults; a judge treats the run as if they had not happened. */
@@ -229,7 +216,6 @@ struct history {
     /* The longest time for which desktop servers may have kept an agent from its wrap-up. */
     int64_t desktops_away_us;
     struct history_window *windows;         /* grouped by pair, each in order of time */
-    struct history_both *both;              /* in the same order */
     struct history_standstill *standstills; /* disjoint, in order of time */
     size_t standstills_n;
     struct history_move *moves; /* grouped by device, each in order of time */
@@ -357,8 +343,6 @@ bool history_is_about(const struct history_outage *outage, struct proc_id proc);
 bool history_hangs(const struct history_outage *outage);
 /* Whether the outage may have delayed messages of processes that kept running. */
 bool history_silences(const struct history_outage *outage);
-/* Whether the outage cuts or slows a network, rather than affecting a disk or clock. */
-bool history_hits_network(const struct history_outage *outage);
 enum proc_kind history_kind(const struct history *h, struct proc_id proc);
 
 #endif

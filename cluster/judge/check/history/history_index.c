@@ -232,7 +232,7 @@ static const struct history_pair *pair_of(const struct history *h, uint32_t pair
     return &none;
 }
 
-/* A binary search works here and in history_both because the periods of a pair do not overlap. */
+/* A binary search works because the windows of a pair do not overlap. */
 struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
                                     int64_t until)
 {
@@ -254,22 +254,4 @@ struct history_span history_windows(const struct history *h, uint32_t pair, int6
         found.n++;
     }
     return found;
-}
-
-struct history_span history_both(const struct history *h, uint32_t pair, int64_t from)
-{
-    struct history_span all = pair_of(h, pair)->both;
-    uint32_t low = all.first;
-    uint32_t high = all.first + all.n;
-    uint32_t end = high;
-    while (low < high) {
-        uint32_t middle = low + (high - low) / 2;
-        if (h->both[middle].until < from) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-
-    return (struct history_span){low, end - low};
 }

@@ -18,7 +18,7 @@ struct history_span {
 
 struct history_pair {
     uint32_t pair;
-    struct history_span windows, both;
+    struct history_span windows;
 };
 
 struct history_index {
@@ -95,7 +95,5 @@ uint32_t history_outage(const struct history *h, uint32_t i, int64_t from, int64
 /* The windows of a pair that overlap from..until. */
 struct history_span history_windows(const struct history *h, uint32_t pair, int64_t from,
                                     int64_t until);
-/* The times in which both sides of a pair acted, except those that ended before `from`. */
-struct history_span history_both(const struct history *h, uint32_t pair, int64_t from);
 
 #endif

@@ -7,9 +7,6 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
-#include <stdlib.h>
-#include <string.h>
-
 /* The state of one PG pair during the scan of the events. */
 struct pair_scan {
     struct history *h;
@@ -73,12 +70,8 @@ static void open_window(struct pair_scan *scan, struct proc_id before, const str
 {
     struct history *h = scan->h;
     scan->w = &h->windows[h->windows_n++];
-    *scan->w = (struct history_window){.pair = scan->pair,
-                                       .before = before,
-                                       .from = e->at.us,
-                                       .queued_until = e->at.us,
-                                       .until = HISTORY_FOREVER,
-                                       .seen_from = HISTORY_FOREVER};
+    *scan->w = (struct history_window){
+        .pair = scan->pair, .before = before, .from = e->at.us, .until = HISTORY_FOREVER};
     scan->w->injected = scan->first_us <= e->at.us || e->reason == REASON_PLANNED;
 
     scan->granted = (struct proc_id){0};
@@ -90,9 +83,6 @@ static void close_window(struct pair_scan *scan, struct proc_id after, int64_t a
 {
     scan->w->until = at;
     scan->w->after = after;
-    if (scan->w->seen_from == HISTORY_FOREVER) {
-        scan->w->seen_from = at;
-    }
     scan->w = NULL;
 }
 
@@ -158,15 +148,12 @@ static void while_paused(struct pair_scan *scan, const struct event *e)
             drop_window(scan);
             open_window(scan, scan->active, e);
         } else {
-            scan->w->queued_until = healed && !scan->unsure ? e->at.us : scan->w->from;
             note_cause(scan, e);
         }
     } else if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer)) {
         if (late) {
             drop_window(scan);
             open_window(scan, scan->active, e);
-        } else if (healed && !scan->unsure) {
-            scan->w->queued_until = e->at.us;
         }
         scan->paused = false;
     }
@@ -176,7 +163,6 @@ static void while_open(struct pair_scan *scan, const struct event *e)
 {
     if (e->kind == EVENT_PG_GRANTED && of_pair(scan, e->peer) &&
         !proc_id_eq(e->peer, scan->granted)) {
-        scan->w->seen_from = e->at.us;
         scan->granted = e->peer;
     } else if (blinds(scan, scan->granted, e) &&
                !(e->kind == EVENT_FAULT && fault_survived(event_fault(e)))) {
@@ -301,153 +287,8 @@ static void pair_windows(struct history *h, uint32_t pair)
     }
 }
 
-/* Whether the process was dead at some time in from..until. An orderly stop counts only if `polite`
- * is set; a hang never counts. */
-static bool gone(const struct history *h, struct proc_id proc, bool polite, int64_t from,
-                 int64_t until)
-{
-    for (HISTORY_OUTAGES(i, h, from, until)) {
-        const struct history_outage *o = &h->outages[i];
-        const bool dead = !o->degraded && !history_hangs(o) && o->service == SERVICE_NONE;
-        const bool counts =
-            dead && (polite || fault_row(o->fault)->notice != FAULT_NOTICE_FAREWELL);
-        if (counts && proc_id_eq(o->proc, proc) && o->from < until && o->until > from) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whether a standby PG side hung so long that it no longer trusts its copy of the call state, at
- * some time between its last PG_SYNCED before `from` and `until`. */
-static bool slept(const struct history *h, struct proc_id side, int64_t from, int64_t until)
-{
-    const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, history_from(h, from + 1));
-    int64_t since = synced != NULL ? synced->at.us + 1 : h->begin_us;
-
-    for (HISTORY_OUTAGES(i, h, since, until)) {
-        const struct history_outage *o = &h->outages[i];
-        bool long_one = o->until == HISTORY_FOREVER || o->until - o->from >= sleep_max_us(h);
-        if (proc_id_eq(o->proc, side) && o->from < until && long_one &&
-            fault_row(o->fault)->life == FAULT_LIFE_SLEEPS) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whether a standby PG side held a current copy of the active side's call state at `at`. */
-static bool synced(const struct history *h, struct proc_id side, int64_t at)
-{
-    size_t end = history_from(h, at + 1);
-    const struct event *synced = history_last(h, EVENT_PG_SYNCED, side, end);
-    const struct event *start = history_last(h, EVENT_PROCESS_START, side, end);
-    const struct event *standby = history_last(h, EVENT_PG_STANDBY, side, end);
-    if (synced == NULL || history_follows(start, synced) || history_follows(standby, synced)) {
-        return false;
-    }
-
-    const struct key_index_row events = history_events(h, EVENT_LINK_DOWN, side);
-    EVENTS_EACH (e, key_index_from(events, (size_t)(synced - h->events))) {
-        if (e->at.us > at) {
-            break;
-        }
-        if (strcmp(e->text, "private") == 0) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Whether the process hangs at `at`. A PG side that is replaced while it hangs does not act again
- * after it resumes. */
-static bool hangs(const struct history *h, struct proc_id proc, int64_t at)
-{
-    return disturbance_in(h, proc_set_of(proc), DISTURBANCE_ASLEEP, at, at);
-}
-
-static void add_both(struct history *h, uint32_t pair, int64_t from, int64_t until)
-{
-    h->both[h->both_n++] = (struct history_both){pair, from, until};
-}
-
-static void find_both(struct history *h, uint32_t pair)
-{
-    struct proc_id holder = {0};
-    struct proc_id former = {0};
-    int64_t since = 0; /* when `former` was replaced */
-
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        const struct topology_proc *p =
-            e->kind == EVENT_PG_GRANTED ? topology_proc_of(h->topology, e->peer) : NULL;
-        if (p != NULL && p->pair == pair) {
-            if (proc_id_some(former) && proc_id_eq(e->peer, former)) {
-                add_both(h, pair, since, e->at.us); /* `former` has the grant again */
-                former.v = 0;
-            }
-            /* If `former` is still set, it has not learned of its replacement; keep it. */
-            if (!proc_id_some(former) && proc_id_some(holder) && !proc_id_eq(e->peer, holder)) {
-                if (!hangs(h, holder, e->at.us)) {
-                    former = holder;
-                }
-                since = e->at.us;
-            }
-            holder = e->peer;
-        }
-
-        struct proc_id gone = stops_acting(e);
-        if (proc_id_some(former) && proc_id_eq(gone, former)) {
-            add_both(h, pair, since, e->at.us);
-            former = (struct proc_id){0};
-        } else if (proc_id_some(gone) && proc_id_eq(gone, holder)) {
-            holder = (struct proc_id){0};
-        }
-    }
-
-    if (proc_id_some(former)) {
-        add_both(h, pair, since, HISTORY_FOREVER);
-    }
-}
-
-static struct proc_id other_side(const struct history *h, struct proc_id side, uint32_t pair)
-{
-    for (uint16_t v = 1; v <= h->topology->procs_n; v++) {
-        const struct topology_proc *p = &h->topology->procs[v - 1];
-        if (p->kind == PROC_PG && p->pair == pair && v != side.v) {
-            return (struct proc_id){v};
-        }
-    }
-    return (struct proc_id){0};
-}
-
-/* When the PG side that was active before the window went to standby, at which it writes the call
- * records of its open calls; FOREVER if it never did. */
-static int64_t wrote_at(const struct history *h, const struct history_window *w)
-{
-    const struct event *e = history_next(h, EVENT_PG_STANDBY, w->before, history_from(h, w->from));
-    return e != NULL ? e->at.us : HISTORY_FOREVER;
-}
-
-/* Whether the PG side that was active before the window died before writing its call records, and
- * its partner could not write them either. The partner writes them when it is granted control, if
- * it stays alive and synchronized until then. */
-static bool is_unwritten(const struct history *h, const struct history_window *w)
-{
-    struct proc_id other = other_side(h, w->before, w->pair);
-    const struct event *taken = history_next(h, EVENT_PG_GRANTED, other, history_from(h, w->from));
-    int64_t granted = taken != NULL ? taken->at.us : w->seen_from;
-    int64_t by = min(granted, wrote_at(h, w));
-
-    if (!proc_id_some(w->before) || !gone(h, w->before, false, w->from, max(by, w->from + 1))) {
-        return false;
-    }
-    return !proc_id_some(other) || gone(h, other, true, w->from, granted) ||
-           slept(h, other, w->from, granted) || !synced(h, other, w->from);
-}
-
-/* Grow h->windows and h->both by the most that the PG pairs can need: for each, one period for the
- * start of the run, and one for each event that can take control from a side or grant it. */
+/* Grow h->windows by the most that the PG pairs can need: for each, one window for the start
+ * of the run, and one for each event that can take control from a side or grant it. */
 static void make_room(struct history *h)
 {
     size_t most = 1;
@@ -460,7 +301,6 @@ static void make_room(struct history *h)
 
     most *= PG_SIDES_MAX;
     h->windows = memory_more(h->windows, h->windows_n + most, sizeof h->windows[0]);
-    h->both = memory_more(h->both, h->both_n + most, sizeof h->both[0]);
 }
 
 /* An agent ends a wrap-up only at its desktop, which needs a desktop server in service. Overlapping
@@ -501,16 +341,9 @@ void pg_windows_find(struct history *h)
         const struct topology_proc *p = &h->topology->procs[i];
         if (p->kind == PROC_PG && p->side != SIDE_B) {
             struct history_pair *pair = &h->index.pairs[h->index.pairs_n++];
-            *pair = (struct history_pair){
-                .pair = p->pair, .windows.first = h->windows_n, .both.first = h->both_n};
+            *pair = (struct history_pair){.pair = p->pair, .windows.first = h->windows_n};
             pair_windows(h, p->pair);
-            find_both(h, p->pair);
             pair->windows.n = h->windows_n - pair->windows.first;
-            pair->both.n = h->both_n - pair->both.first;
         }
-    }
-
-    for (uint32_t i = 0; i < h->windows_n; i++) {
-        h->windows[i].unwritten = is_unwritten(h, &h->windows[i]);
     }
 }

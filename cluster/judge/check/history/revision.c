@@ -63,3 +63,14 @@ int64_t revision_reached_us(const struct history *h, enum revision revision)
     }
     return reached_us;
 }
+
+bool revision_was_lacking(const struct history *h, enum revision revision)
+{
+    PROC_SET_EACH (proc, proc_set_all(h->topology)) {
+        const struct event *first = history_next(h, EVENT_SERVICE_START, proc, 0);
+        if (first != NULL && is_before(first, revision)) {
+            return true;
+        }
+    }
+    return false;
+}

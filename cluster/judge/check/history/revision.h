@@ -17,5 +17,7 @@ bool revision_holds(const struct history *h, enum revision revision, int64_t at)
 /* When the last node of an earlier revision was upgraded; 0 if none ran, and HISTORY_FOREVER if the
  * revision does not hold at the end. */
 int64_t revision_reached_us(const struct history *h, enum revision revision);
+/* Whether a node logged an earlier revision at its first start. */
+bool revision_was_lacking(const struct history *h, enum revision revision);
 
 #endif

@@ -111,8 +111,6 @@
 #define TOLERANCE_COMMIT_US INT64_C(1000000)
 /* A simulated commit takes 1.5 ms at most, and may wait for the one before it. */
 #define TOLERANCE_COMMIT_EXACT_US INT64_C(5000)
-/* A PG side retries a failed commit to its disk after this time. */
-#define TOLERANCE_COMMIT_RETRY_US INT64_C(1000000)
 /* The time of a record is converted from a wall clock, with some error. */
 #define TOLERANCE_SAME_TIME_US INT64_C(1000)
 /* A record has whole seconds. */

@@ -5,12 +5,13 @@
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/ledger/custody.h"
 #include "cluster/judge/check/ledger/duplicates.h"
-#include "cluster/judge/check/ledger/expect_queue.h"
 #include "cluster/judge/check/ledger/match.h"
 #include "cluster/judge/check/ledger/missed_legs.h"
 #include "cluster/judge/check/ledger/stored_rows.h"
+#include "cluster/judge/check/ledger/surplus.h"
 #include "cluster/judge/check/ledger/tracked_legs.h"
 #include "cluster/judge/check/ledger/truncated.h"
+#include "cluster/judge/check/ledger/unlogged_legs.h"
 
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -69,19 +70,6 @@ static enum ledger_class class_of(uint32_t partial, uint32_t whole)
     return partial == 1 ? LEDGER_TRUNCATED : LEDGER_OK;
 }
 
-static uint32_t classes_of(uint64_t outcomes)
-{
-    uint32_t classes = 0;
-    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
-        for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
-            if ((outcomes & EXPECT_BIT(p, w)) != 0) {
-                classes |= BIT(class_of(p, w));
-            }
-        }
-    }
-    return classes;
-}
-
 /* Whether the leg overlaps a period without an active PG side that no fault caused, such as the
  * start of the cluster. No PG side could write a call record then. */
 static bool before_the_start(const struct history *h, const struct history_leg *leg, uint32_t pair)
@@ -97,32 +85,34 @@ static bool before_the_start(const struct history *h, const struct history_leg *
     return false;
 }
 
-static void add_entry(const struct history *h, struct ledger *l, uint32_t index,
-                      struct expect_leg *what)
+/* A caller who hangs up just as the call is routed has the record either at the route point, or at
+ * the agent's phone. */
+static uint32_t allowed_far_from_faults(const struct expect_leg *what)
 {
-    struct ledger_entry *entry = &l->entries[l->entries_n++];
-    uint64_t exact = 0;
-    const uint64_t outcomes = expect_queue_rows(h, what, &exact);
+    if (what->went_on) {
+        return BIT(LEDGER_UNSEEN);
+    }
+    if (what->rang_late || what->never_offered) {
+        return BIT(LEDGER_OK) | BIT(LEDGER_UNSEEN);
+    }
+    return BIT(LEDGER_OK);
+}
+
+static void add_entry(const struct history *h, struct ledger *l, const struct expect_leg *what)
+{
+    const uint32_t any =
+        BIT(LEDGER_OK) | BIT(LEDGER_TRUNCATED) | BIT(LEDGER_SPLIT) | BIT(LEDGER_UNSEEN);
     const bool routed = what->went_on || what->rang_late || what->sent_on;
-    *entry = (struct ledger_entry){.leg = index,
-                                   .pair = what->pair,
-                                   .at_route_point = what->at_point,
-                                   .none_due = routed || what->never_offered,
-                                   .found = LEDGER_LEFT_OUT};
+    const bool near_fault = expect_is_near_fault(h, what);
 
-    entry->outcomes = outcomes;
-    entry->allowed = classes_of(entry->outcomes);
-    for (uint32_t c = 0; c < LEDGER_CLASSES; c++) {
-        if (classes_of(exact) == BIT(c)) {
-            entry->predicted = (enum ledger_class)c;
-        }
-    }
-
-    /* The log does not tell how often such a call came to the route point. */
-    const bool returned = what->at_point && sip_history_transferred(h, what->leg->call);
-    if (what->leg->open || returned || before_the_start(h, what->leg, what->pair)) {
-        entry->predicted = LEDGER_LEFT_OUT;
-    }
+    l->entries[l->entries_n++] =
+        (struct ledger_entry){.leg = (uint32_t)(what->leg - h->legs),
+                              .pair = what->pair,
+                              .at_route_point = what->at_point,
+                              .none_due = routed || what->never_offered,
+                              .near_fault = near_fault,
+                              .allowed = near_fault ? any : allowed_far_from_faults(what),
+                              .found = LEDGER_LEFT_OUT};
 }
 
 /* Add the ledger entries of a leg: one if it is at an agent's phone, and one if it dialled a route
@@ -137,55 +127,18 @@ static void add_entries(const struct history *h, const struct forwards *forwards
 
     struct agent_info info;
     if (topology_agent_by_device(h->topology, leg->device, &info)) {
-        struct expect_leg what = expect_at_phone(leg, info.pair);
-        add_entry(h, l, index, &what);
+        add_entry(h, l, &(struct expect_leg){.leg = leg, .pair = info.pair});
     }
 
     for (uint32_t i = 0; i < h->topology->dialled_n && !leg->incoming; i++) {
         if (strcmp(h->topology->dialled[i].number, leg->to) == 0 &&
             !dial_was_forwarded(forwards, leg->call)) {
-            struct expect_leg what =
-                expect_at_point(h, leg, h->topology->dialled[i].pair,
-                                topology_route_point(h->topology, i), leg->begin_us);
-            add_entry(h, l, index, &what);
+            const struct expect_leg what = expect_at_point(h, leg, h->topology->dialled[i].pair,
+                                                           topology_route_point(h->topology, i));
+            add_entry(h, l, &what);
             return;
         }
     }
-}
-
-/* The class of the entry, if its records are right. */
-static enum ledger_class class_as_recorded(const struct ledger_entry *entry)
-{
-    if (entry->rows_n == 0 && entry->none_due) {
-        return LEDGER_LEFT_OUT;
-    }
-    return class_of(entry->partials_n, entry->rows_n - entry->partials_n);
-}
-
-static enum ledger_class classify(const struct ledger_entry *entry)
-{
-    uint32_t partial = min(entry->partials_n, (uint32_t)EXPECT_PARTIALS_MAX);
-    uint32_t whole = entry->rows_n - entry->partials_n;
-    uint32_t least = UINT32_MAX;
-    uint32_t most = 0;
-
-    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX; p++) {
-        for (uint32_t w = 0; w <= EXPECT_WHOLES_MAX; w++) {
-            if ((entry->outcomes & EXPECT_BIT(p, w)) == 0) {
-                continue;
-            }
-            least = min(least, p + w);
-            most = max(most, p + w);
-            if (p == partial && w == whole) {
-                return class_as_recorded(entry);
-            }
-        }
-    }
-
-    if (partial + whole < least) {
-        return LEDGER_LOST;
-    }
-    return partial + whole > most ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
 }
 
 bool ledger_may_be_pending(const struct history *h, int64_t after_us, int64_t within_us)
@@ -436,6 +389,9 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
         return entry->rows_n > 1 ? LEDGER_DUPLICATE : LEDGER_UNEXPLAINED;
     }
     for (uint32_t i = 0; i < entry->rows_n; i++) {
+        if (surplus_is(h, &h->rows[entry->rows[i]])) {
+            return LEDGER_DUPLICATE;
+        }
         if (truncated_without_cause(h, &h->rows[entry->rows[i]])) {
             return LEDGER_UNEXPLAINED;
         }
@@ -443,37 +399,32 @@ static enum ledger_class proven_class(const struct history *h, const struct evid
     return has_row(entry, e->custody.altered) ? LEDGER_UNEXPLAINED : LEDGER_OK;
 }
 
-/* Whether the leg is right if proven_class finds nothing, whatever was predicted. */
-static bool evidence_decides(const struct history *h, const struct ledger_entry *entry)
+/* The class of a leg by the number of its records. */
+static enum ledger_class counted_class(const struct history *h, const struct ledger_entry *entry)
 {
-    const struct history_leg *leg = &h->legs[entry->leg];
-    if (!missed_legs_would_show(h, leg, entry->pair)) {
-        return false;
+    const enum ledger_class class = class_of(entry->partials_n, entry->rows_n - entry->partials_n);
+    const bool allowed = (entry->allowed & BIT(class)) != 0;
+
+    if (class == LEDGER_UNSEEN) {
+        if (allowed && entry->none_due) {
+            return LEDGER_LEFT_OUT;
+        }
+        /* A leg that no side tracked leaves no evidence, so it needs a fault that could hide it. */
+        return explains_unseen(h, entry) ? LEDGER_UNSEEN : LEDGER_LOST;
     }
 
-    /* A leg that no side tracked leaves no evidence, so it needs a fault that could hide it. */
-    if (class_as_recorded(entry) == LEDGER_UNSEEN) {
-        return explains_unseen(h, entry);
+    if (allowed) {
+        return class;
     }
-
-    const struct expect_leg whole = {.leg = leg,
-                                     .pair = entry->pair,
-                                     .device = device_of(h, entry),
-                                     .at_point = entry->at_route_point,
-                                     .begin_us = leg->begin_us,
-                                     .end_us = leg->end_us};
-    return expect_is_near_fault(h, &whole);
+    const bool one_is_due = (entry->allowed & BIT(LEDGER_OK)) != 0;
+    return entry->rows_n == 1 && one_is_due ? LEDGER_UNEXPLAINED : LEDGER_DUPLICATE;
 }
 
-/* Compare the records of a leg with those that it should have. Returns why the leg is excused, or
- * NULL. */
-static const char *judge_leg(const struct history *h, struct ledger_entry *entry)
+/* Classify a leg in which the events show nothing wrong. Returns why it is excused, or NULL. */
+static const char *judge_leg(const struct history *h, struct ledger *l, struct ledger_entry *entry)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
-    entry->found = classify(entry);
-    if (entry->found == LEDGER_UNSEEN && !explains_unseen(h, entry)) {
-        entry->found = LEDGER_LOST;
-    }
+    entry->found = counted_class(h, entry);
 
     const bool bad = entry->found >= LEDGER_LOST && entry->found != LEDGER_LEFT_OUT;
     if (leg->open || ((bad || entry->found == LEDGER_UNSEEN) && too_recent(h, entry))) {
@@ -485,13 +436,17 @@ static const char *judge_leg(const struct history *h, struct ledger_entry *entry
         entry->found = LEDGER_LEFT_OUT;
         return "a fault kept the record waiting in an outbox";
     }
-    if (entry->predicted == LEDGER_LEFT_OUT) {
+
+    /* The log does not tell how often a call that a SIP phone transferred came to a route point. */
+    if (before_the_start(h, leg, entry->pair) ||
+        (entry->at_route_point && sip_history_transferred(h, leg->call))) {
         entry->found = LEDGER_LEFT_OUT;
         return "no PG side was active yet, or a SIP phone transferred the call";
     }
 
-    if (bad && evidence_decides(h, entry)) {
-        entry->found = class_as_recorded(entry);
+    if (!bad && entry->near_fault && unlogged_legs_is_doubtful(h, entry)) {
+        l->doubtful++;
+        return cases_reason(EXCUSE_UNLOGGED);
     }
     return entry->found == LEDGER_UNSEEN ? "after a fault, no side that tracked the leg was left"
                                          : NULL;
@@ -551,7 +506,7 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
         entry->found = proven;
         l->proven++;
     } else if (entry->leg != UINT32_MAX) {
-        excuse = judge_leg(h, entry);
+        excuse = judge_leg(h, l, entry);
     } else {
         excuse = judge_row(h, e, entry);
     }
@@ -571,7 +526,6 @@ static void judge(const struct history *h, const struct evidence *e, struct ledg
         cases_excuse(&l->cases, !none_due, excuse);
     }
 
-    l->uncounted += entry->found < LEDGER_LOST && entry->partials_n >= EXPECT_PARTIALS_MAX;
     l->by_class[entry->found]++;
     l->calls += entry->found != LEDGER_LEFT_OUT;
 }
@@ -629,8 +583,8 @@ static void conclude(const struct history *h, struct ledger *l)
 {
     const uint64_t *n = l->by_class;
     l->why_not = why_inconclusive(h);
-    if (l->uncounted > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
-        l->why_not = "a call was cut more often than its records can be counted";
+    if (l->doubtful > 0 && n[LEDGER_LOST] + n[LEDGER_DUPLICATE] + n[LEDGER_UNEXPLAINED] == 0) {
+        l->why_not = "the PG sides are of a release that does not log which legs they track";
     }
 
     l->blind = l->why_not != NULL;
@@ -683,7 +637,7 @@ void ledger_add(const struct history *outline, struct ledger *sum, const struct 
     for (size_t c = 0; c < LEDGER_CLASSES; c++) {
         sum->by_class[c] += part->by_class[c];
     }
-    sum->uncounted += part->uncounted;
+    sum->doubtful += part->doubtful;
     sum->awaited += part->awaited;
     sum->waiting += part->waiting;
     sum->proven += part->proven;

@@ -1,24 +1,22 @@
 /* ledger: reconciles every leg that the fleet saw with every call record that was written.
  *
- * The call records (`rows` in the code) that a leg must have are derived from the fleet's log and
- * the fault times (expect.h), without reading the records. Then the records are matched to legs by
- * call and phone, and each leg is classified:
+ * The call records (`rows` in the code) are matched to legs by call and phone, and counted:
  *
  *   ok           one complete record
  *   truncated    one truncated record: the PG or the phone lost its CallManager during the leg
- *   split        several records: a truncated one for each PG switch during the leg, and one more;
- *                or the leg ended while both PG sides were active
+ *   split        several records, as when the leg outlived a PG switch
  *   unseen       no record, rightly: no PG side was active during the leg, or every side that
  *                tracked it died
- *   lost         fewer records than required, or none without a fault that explains it; or a
- *                PG side missed the leg (missed_legs.h), tracked it and wrote no record
- *                (tracked_legs.h), or wrote one that no logger has (custody.h)
- *   duplicate    more records than allowed or owed, or the same record twice (duplicates.h)
- *   unexplained  records of the wrong kind, a record that belongs to no leg, one that was not
- *                stored as it was written, or one that was cut without a cause (truncated.h)
+ *   lost         no record, and no fault that explains it; or a PG side missed the leg
+ *                (missed_legs.h), tracked it and wrote no record (tracked_legs.h), or wrote one that
+ *                no logger has (custody.h)
+ *   duplicate    a record that no side owed (tracked_legs.h), one too many (surplus.h), or the same
+ *                record twice (duplicates.h)
+ *   unexplained  a record that belongs to no leg, one that was not stored as it was written, or one
+ *                that was cut without a cause (truncated.h)
  *
- * Near a fault, the times do not tell in which order a PG side heard of things. There the events
- * decide whether a leg is wrong, unless its side is of release 1.0 and does not log enough.
+ * Far from any fault, a leg has one complete record if one is due (expect.h), and no other. Near a
+ * fault it may have any number, and only the events of the PG sides show whether they are right.
  *
  * A SIP device has no log, so its legs are those that a PG side tracked, and the events alone show
  * whether a record is lost or doubled. */
@@ -45,10 +43,10 @@ struct ledger_entry {
     uint32_t pair;       /* of PG sides, for an entry with a leg */
     bool at_route_point; /* the caller's part of the call, at the route point */
     bool none_due;       /* no record is due: the call went on to an agent, or never arrived */
+    bool near_fault;     /* expect_is_near_fault */
     bool waits;          /* one of its records is in an outbox (struct custody) */
-    uint64_t outcomes;   /* allowed outcomes: bits of expect.h */
-    uint32_t allowed;    /* the same as classes: bits 1 << class */
-    enum ledger_class predicted, found;
+    uint32_t allowed; /* the classes that a leg may have, as bits 1 << class; unseen: no record */
+    enum ledger_class found;
     uint32_t rows_n, partials_n;
     const uint32_t *rows; /* its call records, as indices into history.rows */
     /* The EVENT_TCD_WRITTEN of a record that was lost on its way, the EVENT_LEG_TRACKED of one that
@@ -59,10 +57,10 @@ struct ledger_entry {
 struct ledger {
     uint64_t calls; /* judged legs */
     uint64_t by_class[LEDGER_CLASSES];
-    uint64_t uncounted; /* legs with too many truncated records to judge (EXPECT_PARTIALS_MAX) */
-    uint64_t awaited;   /* records that may yet come */
-    uint64_t waiting;   /* records that a fault keeps in an outbox; their legs are left out */
-    uint64_t proven;    /* wrong entries that the events prove, so that no delay explains them */
+    uint64_t doubtful; /* legs that an old run cannot account for (unlogged_legs.h) */
+    uint64_t awaited;  /* records that may yet come */
+    uint64_t waiting;  /* records that a fault keeps in an outbox; their legs are left out */
+    uint64_t proven;   /* wrong entries that the events prove, so that no delay explains them */
     struct cases cases;
     bool has_legs, conclusive;
     bool owes;           /* some leg was at an agent's phone or a route point */

@@ -181,16 +181,6 @@ struct match {
     int64_t nearest;
 };
 
-static bool allows_wholes(const struct ledger_entry *entry, uint32_t wholes)
-{
-    for (uint32_t p = 0; p <= EXPECT_PARTIALS_MAX && wholes <= EXPECT_WHOLES_MAX; p++) {
-        if ((entry->outcomes & EXPECT_BIT(p, wholes)) != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* How far m->row is from an entry. A phone that was twice in one call has two legs, so a complete
  * record prefers a leg that has none yet, and then one that may have a second. */
 static int64_t distance_to(const struct match *m, const struct ledger_entry *entry)
@@ -201,7 +191,7 @@ static int64_t distance_to(const struct match *m, const struct ledger_entry *ent
         return distance(m->h, leg, m->row);
     }
 
-    const bool has_room = allows_wholes(entry, wholes + 1) && !is_too_early(m->h, leg, m->row);
+    const bool has_room = entry->near_fault && !is_too_early(m->h, leg, m->row);
     return has_room ? INT64_MAX - 1 : INT64_MAX;
 }
 

@@ -1,5 +1,7 @@
 #include "tests/unit/cluster/judge/check/good_switch.h"
 
+#include "cluster/judge/check/history/revision.h"
+
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
@@ -82,6 +84,7 @@ static void ctimanager_dies(void)
     good_run_event(EVENT_PG_STANDBY, GOOD_PGA, GOOD_FAULT + 8 * GOOD_MS);
 
     struct event *start = good_run_event(EVENT_SERVICE_START, GOOD_SUB1, GOOD_RETURN);
+    start->value2 = REVISION_1_1;
     snprintf(start->text, sizeof start->text, "ctimanager");
     good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash ctimanager", GOOD_RETURN + GOOD_MS);
 }

@@ -59,6 +59,7 @@ TEST(test_ledger__a_record_that_matches_no_leg_is_unexplained)
 TEST(test_ledger__a_truncated_record_without_a_failure_is_unexplained)
 {
     good_run_make();
+    good_legs[GOOD_LEG_DONE].begin_us = 10000 * GOOD_MS; /* long after the start */
     good_rows[GOOD_ROW_DONE].partial = true;
     reconcile();
     assert_int_equal(entry_of(GOOD_LEG_DONE)->found, LEDGER_UNEXPLAINED);
@@ -86,7 +87,6 @@ TEST(test_ledger__a_leg_that_the_new_pg_side_sees_again_is_split)
     row->at_us = 29000 * GOOD_MS;
 
     reconcile();
-    assert_int_equal(entry_of(GOOD_LEG_KEPT)->predicted, LEDGER_SPLIT);
     assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_SPLIT);
     release();
 }
@@ -112,24 +112,6 @@ TEST(test_ledger__a_leg_that_ends_while_monitors_open_may_have_a_record)
     assert_int_equal(ledger.by_class[LEDGER_UNSEEN], 0);
     assert_int_equal(ledger.by_class[LEDGER_OK], 4);
     assert_int_equal(ledger.by_class[LEDGER_UNEXPLAINED], 0);
-    release();
-}
-
-TEST(test_ledger__the_second_record_of_a_split_leg_must_not_be_missing)
-{
-    good_run_make();
-    for (size_t i = 0; i < good.events_n; i++) {
-        struct event *e = &good_events[i];
-        if (e->kind == EVENT_REGISTERED && e->device.v == 1 && e->epoch == 1) {
-            e->peer = GOOD_SUB2;
-        }
-        if (e->kind == EVENT_DEVICE_LOST && e->device.v == 1) {
-            e->kind = EVENT_LINK_UP;
-        }
-    }
-
-    reconcile();
-    assert_int_equal(entry_of(GOOD_LEG_KEPT)->found, LEDGER_LOST);
     release();
 }
 
@@ -309,170 +291,16 @@ TEST(test_ledger__a_killed_fleet_makes_the_ledger_inconclusive)
     release();
 }
 
-TEST(test_ledger__a_call_answered_after_a_pg_switch_has_one_queue_record)
-{
-    static const enum ledger_class by_rows[] = {LEDGER_LOST, LEDGER_TRUNCATED, LEDGER_DUPLICATE};
-    for (unsigned rows = 0; rows <= 2; rows++) {
-        switched();
-        uint32_t caller = caller_at(-3000, 9000, true);
-        leg_at(5000, 9000);
-        row_at(false, false, 9500);
-        for (unsigned i = 0; i < rows; i++) {
-            row_at(true, i == 0, 500);
-        }
-
-        assert_int_equal(found_at(caller), by_rows[rows]);
-    }
-}
-
-/* The caller hangs up just as the controller routes the call. The agent's phone still rings and
- * gets a call record, so the route point's record is optional. */
-TEST(test_ledger__a_call_abandoned_as_it_is_routed_needs_no_route_point_record)
-{
-    static const struct {
-        uint32_t given; /* the agent that the call is routed to; 0: it is queued */
-        int64_t rings_ms;
-        unsigned rows;
-        enum ledger_class found;
-    } cases[] = {
-        {5007, -9995, 0, LEDGER_LEFT_OUT},  {5007, -9995, 1, LEDGER_OK},
-        {5007, -9995, 2, LEDGER_DUPLICATE}, {5007, -8000, 0, LEDGER_LOST},
-        {0, -9995, 0, LEDGER_LOST},         {5006, -9995, 0, LEDGER_LOST},
-    };
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        good_run_make();
-
-        uint32_t caller = caller_at(-15000, -10000, false);
-        struct event *routed = good_run_event(EVENT_ROUTED, GOOD_ICMA, T - 10001 * GOOD_MS);
-        routed->call.v = 0x700;
-        routed->value = cases[i].given;
-        routed->value2 = cases[i].given != 0 ? ROUTE_LABEL : ROUTE_QUEUED;
-        leg_at(cases[i].rings_ms, cases[i].rings_ms + 1);
-        row_at(false, false, cases[i].rings_ms + 1);
-        for (unsigned row = 0; row < cases[i].rows; row++) {
-            row_at(true, false, -10000);
-        }
-
-        assert_int_equal(found_at(caller), cases[i].found);
-    }
-}
-
 TEST(test_ledger__a_caller_is_judged_only_after_the_call_log_delay)
 {
-    switched();
+    good_run_make();
     int64_t end_ms = (GOOD_END - T) / GOOD_MS;
     uint32_t caller = caller_at(-3000, end_ms - 5000, false);
     assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
 
-    switched();
+    good_run_make();
     caller = caller_at(-3000, end_ms - 8000, false);
     assert_int_equal(found_at(caller), LEDGER_LOST);
-}
-
-TEST(test_ledger__a_call_answered_before_the_switch_has_no_route_point_record)
-{
-    switched();
-    uint32_t caller = caller_at(-9000, 9000, true);
-    leg_at(-6000, 9000);
-    row_at(false, true, 500);
-    row_at(false, false, 9500);
-
-    assert_int_equal(found_at(caller), LEDGER_LEFT_OUT);
-
-    switched();
-    caller = caller_at(-9000, 9000, true);
-    leg_at(-6000, 9000);
-    row_at(false, true, 500);
-    row_at(false, false, 9500);
-    row_at(true, true, 500);
-
-    assert_int_equal(found_at(caller), LEDGER_DUPLICATE);
-}
-
-TEST(test_ledger__a_call_abandoned_after_a_pg_switch_has_two_records)
-{
-    switched();
-    uint32_t caller = caller_at(-3000, 9000, false);
-    row_at(true, true, 500);
-    assert_int_equal(found_at(caller), LEDGER_LOST);
-
-    switched();
-    caller = caller_at(-3000, 9000, false);
-    row_at(true, true, 500);
-    row_at(true, false, 9000);
-
-    assert_int_equal(found_at(caller), LEDGER_SPLIT);
-}
-
-TEST(test_ledger__each_pg_switch_that_a_leg_outlives_adds_a_truncated_record)
-{
-    static const enum ledger_class by_partials[] = {
-        [1] = LEDGER_LOST, [2] = LEDGER_SPLIT, [3] = LEDGER_DUPLICATE};
-    for (unsigned partial = 1; partial <= 3; partial++) {
-        switched();
-        good_run_event(EVENT_PROCESS_START, GOOD_PGB, T + 1500 * GOOD_MS);
-        good_run_event(EVENT_PG_SYNCED, GOOD_PGB, T + 2000 * GOOD_MS)->peer = GOOD_PGA;
-        good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 4000 * GOOD_MS);
-        good_run_activates(GOOD_PGB, GOOD_SUB2, 4, T + 5000 * GOOD_MS);
-
-        uint32_t leg = leg_at(-3000, 9000);
-        for (unsigned i = 0; i < partial; i++) {
-            row_at(false, true, 990 + 4000 * i);
-        }
-        row_at(false, false, 10000);
-
-        assert_int_equal(found_at(leg), by_partials[partial]);
-    }
-}
-
-TEST(test_ledger__a_leg_known_only_to_dead_pg_sides_needs_no_record)
-{
-    enum {
-        PEER_KNEW,
-        PEER_DIED_TOO,
-        KILLED_WHEN_HUNG,
-        PEER_WAS_NOT_SYNCED,
-        PEER_HAD_SLEPT,
-        PEER_GOT_IT_AGAIN,
-        CASES
-    };
-
-    for (unsigned c = 0; c < CASES; c++) {
-        second_fault(c == KILLED_WHEN_HUNG ? "hang" : "crash");
-        if (c == KILLED_WHEN_HUNG) {
-            good_run_fault(EVENT_FAULT, GOOD_PGB, "crash", T + 50 * GOOD_MS);
-        }
-        if (c == PEER_DIED_TOO || c == KILLED_WHEN_HUNG) {
-            good_run_fault(EVENT_FAULT, GOOD_PGA, "crash", T + 100 * GOOD_MS);
-            good_run_event(EVENT_PROCESS_START, GOOD_PGA, T + 3000 * GOOD_MS);
-        } else if (c == PEER_WAS_NOT_SYNCED) {
-            struct event *down = good_run_event(EVENT_LINK_DOWN, GOOD_PGA, T - 50 * GOOD_MS);
-            snprintf(down->text, sizeof down->text, "private");
-        } else if (c == PEER_HAD_SLEPT || c == PEER_GOT_IT_AGAIN) {
-            good_run_fault(EVENT_FAULT, GOOD_PGA, "hang", T - 9000 * GOOD_MS);
-            good_run_fault(EVENT_HEAL, GOOD_PGA, "hang", T - 8000 * GOOD_MS);
-        }
-
-        if (c == PEER_GOT_IT_AGAIN) {
-            good_run_event(EVENT_PG_SYNCED, GOOD_PGA, T - 7900 * GOOD_MS)->peer = GOOD_PGB;
-        }
-        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 4000 * GOOD_MS);
-        uint32_t leg = leg_at(-3000, 2000);
-        bool known = c == PEER_KNEW || c == PEER_GOT_IT_AGAIN;
-
-        assert_int_equal(found_at(leg), known ? LEDGER_LOST : LEDGER_UNSEEN);
-    }
-}
-
-TEST(test_ledger__a_pg_failure_during_wrapup_leaves_a_complete_record)
-{
-    for (unsigned partial = 0; partial <= 1; partial++) {
-        switched();
-        uint32_t leg = leg_at(-9000, -1200);
-        row_at(false, partial == 1, 500);
-
-        assert_int_equal(found_at(leg), partial == 1 ? LEDGER_UNEXPLAINED : LEDGER_OK);
-    }
 }
 
 TEST(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending)
@@ -499,58 +327,6 @@ TEST(test_ledger__a_record_is_left_out_while_its_call_log_line_is_pending)
     }
 }
 
-/* A partition affects each process differently, so the leg may or may not have a truncated call
- * record. It must still have some record, and at most one complete record. */
-TEST(test_ledger__a_partition_makes_a_truncated_record_optional)
-{
-    static const struct {
-        unsigned partial, whole;
-        enum ledger_class found;
-    } cases[] = {{0, 0, LEDGER_LOST},  {0, 1, LEDGER_OK},          {1, 0, LEDGER_TRUNCATED},
-                 {1, 1, LEDGER_SPLIT}, {0, 2, LEDGER_UNEXPLAINED}, {2, 1, LEDGER_DUPLICATE}};
-    for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
-        second_fault("partition");
-        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 4000 * GOOD_MS);
-
-        uint32_t leg = leg_at(-3000, 9000);
-        for (unsigned i = 0; i < cases[c].partial + cases[c].whole; i++) {
-            row_at(false, i < cases[c].partial, 9500 + 500 * (int64_t)i);
-        }
-        assert_int_equal(found_at(leg), cases[c].found);
-    }
-}
-
-/* pgb is partitioned and does not learn that pga took over. Both PG sides write a call record if
- * the leg ends before pgb goes to standby or is granted control again. A side that went to standby
- * earlier, or was replaced while it hung, writes none. */
-TEST(test_ledger__two_active_pg_sides_each_write_a_complete_record)
-{
-    enum { UNHEARD, GRANTED_AGAIN, LET_GO_BEFORE, HUNG, CASES };
-    for (unsigned c = 0; c < CASES; c++) {
-        second_fault("partition");
-        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
-        if (c == HUNG) {
-            good_run_fault(EVENT_FAULT, GOOD_PGB, "hang", T + 200 * GOOD_MS);
-            good_run_fault(EVENT_HEAL, GOOD_PGB, "hang", T + 5000 * GOOD_MS);
-        }
-        if (c == GRANTED_AGAIN) {
-            struct event *e = good_run_event(EVENT_PG_GRANTED, GOOD_ICMA, T + 5999 * GOOD_MS);
-            e->peer = GOOD_PGB;
-            e->value = 4;
-        }
-        int64_t lets_go = T + (c == LET_GO_BEFORE ? 900 : 6000) * GOOD_MS;
-        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, lets_go);
-        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
-
-        uint32_t leg = leg_at(-3000, 3000);
-        row_at(false, false, 3500);
-        row_at(false, false, 6000);
-        bool saw = c == UNHEARD || c == GRANTED_AGAIN;
-
-        assert_int_equal(found_at(leg), saw ? LEDGER_SPLIT : LEDGER_UNEXPLAINED);
-    }
-}
-
 /* pga took over from the partitioned pgb, dies, and is granted control again. pgb has learned of
  * neither grant. */
 TEST(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers)
@@ -567,50 +343,6 @@ TEST(test_ledger__a_partitioned_pg_side_keeps_writing_after_two_takeovers)
     row_at(false, false, 6500);
     row_at(false, false, 6600);
     assert_int_equal(found_at(leg), LEDGER_SPLIT);
-}
-
-/* A partitioned phone logs the end of its leg late, so the real end may lie in the period when both
- * PG sides were active. Without the partition, it cannot. */
-TEST(test_ledger__a_partitioned_phones_late_end_allows_two_records)
-{
-    for (unsigned cut_off = 0; cut_off < 2; cut_off++) {
-        second_fault("partition");
-        if (cut_off == 1) {
-            good_run_fault(EVENT_FAULT, GOOD_FLEET, "partition", T);
-            good_run_fault(EVENT_HEAL, GOOD_FLEET, "partition", T + 8000 * GOOD_MS);
-        }
-        good_run_fault(EVENT_HEAL, GOOD_PGB, "partition", T + 8000 * GOOD_MS);
-        good_run_event(EVENT_PG_STANDBY, GOOD_PGB, T + 6000 * GOOD_MS);
-        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, T + 1000 * GOOD_MS);
-
-        uint32_t leg = leg_at(3000, 9000);
-        row_at(false, false, 4000);
-        row_at(false, false, 4100);
-        assert_int_equal(found_at(leg), cut_off == 1 ? LEDGER_SPLIT : LEDGER_UNEXPLAINED);
-    }
-}
-
-/* The leg moved to another call during a partition. The PG sees one call end and another begin. */
-TEST(test_ledger__a_call_move_that_the_pg_missed_leaves_two_complete_records)
-{
-    for (unsigned c = 0; c < 4; c++) {
-        bool joined = (c & 1) != 0;
-        bool cut = (c & 2) != 0;
-        good_run_make();
-        if (cut) {
-            good_run_fault(EVENT_FAULT, GOOD_SUB1, "partition", T - 1000 * GOOD_MS);
-            good_run_fault(EVENT_HEAL, GOOD_SUB1, "partition", T);
-        }
-
-        uint32_t leg = leg_at(-3000, 3000);
-        good_legs[leg].moved_from.v = joined ? 0x701 : 0;
-        row_at(false, false, 200);
-        row_at(false, false, 3500);
-        good_rows[good.rows_n - 2].call.v = joined ? 0x701 : 0x700;
-
-        enum ledger_class found = found_at(leg);
-        assert_true(joined && cut ? found == LEDGER_SPLIT : found > LEDGER_UNSEEN);
-    }
 }
 
 /* The call's CallManager was partitioned from the phone, so the PG tracked a leg that never

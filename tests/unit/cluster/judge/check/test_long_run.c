@@ -46,25 +46,6 @@ TEST(test_long_run__a_call_has_one_cut_record_for_each_switch_that_it_outlived)
     history_free(&good);
 }
 
-TEST(test_long_run__a_long_call_with_missing_records_counts_as_lost)
-{
-    struct ledger l;
-    assert_int_equal(call_over(15, 13, &l)->verdict, VERDICT_FAIL);
-    assert_int_equal(l.entries[0].found, LEDGER_LOST);
-    ledger_free(&l);
-    history_free(&good);
-}
-
-TEST(test_long_run__a_call_that_is_cut_too_often_to_count_is_not_judged)
-{
-    struct ledger l;
-    const struct check_result *result = call_over(EXPECT_PARTIALS_MAX + 5, 20, &l);
-    assert_int_equal(result->verdict, VERDICT_INCONCLUSIVE);
-    assert_non_null(strstr(result->observed, "cut more often"));
-    ledger_free(&l);
-    history_free(&good);
-}
-
 TEST(test_long_run__two_active_sides_are_caught_after_many_epochs)
 {
     const int64_t epochs = 700;

@@ -307,35 +307,6 @@ TEST(test_tracked_legs__no_loss_cuts_a_leg_in_wrapup)
     assert_false(has_cause());
 }
 
-TEST(test_tracked_legs__near_a_fault_the_events_overrule_the_prediction)
-{
-    const struct {
-        bool fault, logs_legs, cause;
-        enum ledger_class found;
-    } cases[] = {
-        {true, true, true, LEDGER_TRUNCATED},
-        {false, true, true, LEDGER_UNEXPLAINED},
-        {true, false, true, LEDGER_UNEXPLAINED},
-        {true, true, false, LEDGER_UNEXPLAINED},
-    };
-
-    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        good_run_make();
-        dials();
-        cuts(GOOD_PGB, 3000);
-        if (cases[i].fault) {
-            good_run_fault(EVENT_FAULT, GOOD_PUB, "crash", T + 2000 * GOOD_MS);
-        }
-        if (cases[i].logs_legs) {
-            tracks(GOOD_PGB, 0x700, 0);
-        }
-        if (cases[i].cause) {
-            good_run_event(EVENT_NODE_DOWN, GOOD_SUB1, T + 2900 * GOOD_MS)->peer = GOOD_SUB2;
-        }
-        assert_int_equal(found_at(leg_at(0, 5000)), cases[i].found);
-    }
-}
-
 /* As when a SIP phone calls, and its node dies with the route point. */
 TEST(test_tracked_legs__a_lost_route_point_ends_the_leg_of_a_caller_that_logs_no_end)
 {
