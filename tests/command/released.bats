@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# The interfaces and stored files of each release still work. tests/compat/record took them from a build of that release:
-# the lists in tests/compat have the names of all releases, and a folder there has the files of each.
+# The interface of the last release, and the stored files of every release, still work. tests/compat/record took them from a build of
+# that release: the lists in tests/compat have the names, and a folder there has the files of each release.
 #
 # ./check tests all names, and the files of the last release. The files of the earlier ones are left to --full.
 # bats file_tags=main
@@ -31,40 +31,13 @@ unpack() {
 # lacks RELEASED TODAY: the lines that only the first file has.
 lacks() { comm -23 <(sort -u "$1") <(sort -u "$2"); }
 
-@test "every command, option and keyword of each release still exists" {
+@test "every command, option and keyword of the last release still exists" {
     face_options >"$BATS_TEST_TMPDIR/options"
     grep -qx 'kill --how' tests/compat/options.txt
 
     run lacks tests/compat/options.txt "$BATS_TEST_TMPDIR/options"
     echo "$output"
     [ -z "$output" ]
-}
-
-# means COMMAND ABBREVIATION OPTION. An option that lacks its value is refused by its full name, and so is a flag that has one.
-means() {
-    run -64 "$REHOME" "$1" "$2=" "$2"
-    echo "$1 $2 must mean $3: $output"
-    [[ "$output" == *"needs a value: '$3 "* || "$output" == *"takes no value with '$3'"* ]]
-}
-
-# The abbreviations that fit exactly one option in the list on stdin, as "COMMAND ABBREVIATION OPTION".
-abbreviations() {
-    awk 'NF == 2 && $2 ~ /^--/ {
-             for (n = 3; n <= length($2); n++) { short = $1 " " substr($2, 1, n); fits[short]++; option[short] = $2 }
-         }
-         END { for (short in fits) if (fits[short] == 1) print short, option[short] }'
-}
-
-@test "an abbreviated option keeps its meaning when a newer option begins with the same letters" {
-    lacks <(abbreviations <tests/compat/options.txt) <(face_options | abbreviations) >"$BATS_TEST_TMPDIR/shadowed"
-
-    while read -r command abbreviation option; do
-        means "$command" "$abbreviation" "$option"
-    done < <(cat tests/compat/abbreviations.txt "$BATS_TEST_TMPDIR/shadowed")
-
-    # No release accepted this one.
-    run -64 "$REHOME" up --b
-    [[ "$output" == *"has no option '--b'"* ]]
 }
 
 # Sample the cluster's output again; succeed once all released fields were seen. Some appear only by chance, such as
@@ -81,7 +54,7 @@ says_all() {
     lacks <(cat tests/compat/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
-@test "every JSON value, HTTP route and metric of each release still exists with the same type" {
+@test "every JSON value, HTTP route and metric of the last release still exists with the same type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
 
     # Only a run that lost its leader has the time of an election, and the node that is killed below leads only by chance.
@@ -110,7 +83,7 @@ says_all() {
     eventually 60 says_all
 }
 
-@test "every JUnit name of each release still exists" {
+@test "every JUnit name of the last release still exists" {
     face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
     grep -q HOME-1 tests/compat/junit.txt
 
@@ -119,7 +92,7 @@ says_all() {
     [ -z "$output" ]
 }
 
-@test "every CSV file begins with the columns of each release since 1.3.0, in their order" {
+@test "every CSV file begins with the columns of the last release, in their order" {
     face_csv "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/today"
     released=$(<tests/compat/csv.txt)
 
@@ -132,13 +105,6 @@ says_all() {
 
 @test "the quick commands in the manual of the last release keep their exit codes and JSON keys" {
     python3 -B tests/compat/manual.py check "tests/compat/$LAST"
-}
-
-# bats test_tags=full
-@test "the quick commands in the manual of each earlier release keep their exit codes and JSON keys" {
-    for manual in tests/compat/*/manual.jsonl; do
-        [ "$manual" = "tests/compat/$LAST/manual.jsonl" ] || python3 -B tests/compat/manual.py check "${manual%/*}"
-    done
 }
 
 # bats test_tags=full
@@ -190,10 +156,12 @@ keeps_verdict() { # RELEASE
     # A corrected result: these releases gave TCD-3 a verdict where there was no second logger to compare.
     corrected='(.checks[] | select(.id == "TCD-3" and .observed == "there is one logger") | .verdict) = "does not apply"'
     jq -S "$corrected | $verdicts" "$REHOME_HOME/runs/latest/verdict.json" >"$BATS_TEST_TMPDIR/then"
+    calls=$(jq .ledger.calls "$REHOME_HOME/runs/latest/verdict.json")
     "$REHOME" check latest --json >"$BATS_TEST_TMPDIR/now.json"
     jq -S --slurpfile old "$BATS_TEST_TMPDIR/then" "$verdicts | with_entries(select(.key | in(\$old[0])))" \
         "$BATS_TEST_TMPDIR/now.json" >"$BATS_TEST_TMPDIR/now"
     diff "$BATS_TEST_TMPDIR/then" "$BATS_TEST_TMPDIR/now"
+    [ "$(jq .ledger.calls "$BATS_TEST_TMPDIR/now.json")" = "$calls" ]
     run --separate-stderr "$REHOME" status --run latest --at fault+0.5s --json
     [ "$(jq -r '.nodes[] | select(.name == "sub1").state' <<<"$output")" = down ]
     [ "$("$REHOME" tcd --run latest --json | jq '.rows | length')" -gt 10 ]

@@ -84,13 +84,8 @@ static int64_t call_began_us(const struct history *h, struct call_id call)
         return HISTORY_FOREVER;
     }
 
-    const struct key_index_row row = key_index_of(&h->index.by_call, call.v);
-    for (uint32_t i = 0; i < row.n; i++) {
-        if (call_id_eq(h->events[row.at[i]].call, call)) {
-            return h->events[row.at[i]].at.us;
-        }
-    }
-    return HISTORY_FOREVER;
+    const struct event *first = key_index_first(history_call_events(h, call));
+    return first != NULL ? first->at.us : HISTORY_FOREVER;
 }
 
 static bool covers_since(const struct history *h, int64_t began_us, int64_t at)
@@ -127,12 +122,6 @@ bool history_silences(const struct history_outage *outage)
     return outage->degraded || history_hangs(outage);
 }
 
-bool history_hits_network(const struct history_outage *outage)
-{
-    enum fault_target target = fault_row(outage->fault)->target;
-    return outage->degraded && target != FAULT_TARGET_DISK && target != FAULT_TARGET_CLOCK;
-}
-
 static void clear_derived(struct history *h)
 {
     h->moves = NULL;
@@ -147,7 +136,6 @@ static void clear_derived(struct history *h)
     h->sessions = NULL;
     h->outages = NULL;
     h->windows = NULL;
-    h->both = NULL;
     h->standstills = NULL;
     h->ledger = NULL;
     h->index = (struct history_index){0};
@@ -170,7 +158,6 @@ void history_prepare(struct history *h)
 
     h->outages_n = 0;
     h->windows_n = 0;
-    h->both_n = 0;
     clear_derived(h);
 
     history_index_make(h);
@@ -196,7 +183,6 @@ void history_free(struct history *h)
     free(h->sessions);
     free(h->outages);
     free(h->windows);
-    free(h->both);
     free(h->standstills);
     history_index_free(&h->index);
 
