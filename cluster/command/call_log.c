@@ -20,7 +20,7 @@ static json_t *time_json(const struct view *s, int64_t at_us)
     if (at_us == 0 || at_us > s->cluster_status.at_us) {
         return json_null();
     }
-    return json_string(tick_stamp(at_us + wall_offset(&s->past->load.wall, at_us), stamp));
+    return json_string(tick_stamp(at_us + wall_offset(&s->past->outline->wall, at_us), stamp));
 }
 
 static json_t *leg_json(const struct view *s, const struct history_leg *leg)
@@ -50,7 +50,12 @@ static json_t *leg_json(const struct view *s, const struct history_leg *leg)
 
 void call_log_print(const struct view *s)
 {
-    const struct history *h = &s->past->load.history;
+    /* A leg that was still up at the end is known only from the event of its beginning. */
+    static const enum event_kind begins[] = {EVENT_CALL_BEGIN, EVENT_NONE};
+    struct load load;
+    outcome_need(recorded_run_choose(s->past, &(struct event_choice){.kinds = begins}, &load));
+
+    const struct history *h = &load.history;
     json_t *columns =
         json_pack("[sssssssssssssssss]", "call", "cti_call", "device", "number", "agent",
                   "direction", "from", "to", "begin", "answer", "end", "held_ms", "reason",
@@ -65,4 +70,5 @@ void call_log_print(const struct view *s)
         }
     }
     json_decref(columns);
+    load_free(&load);
 }

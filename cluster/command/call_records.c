@@ -7,6 +7,7 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/event_values.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <inttypes.h>
@@ -90,7 +91,7 @@ int call_records_of_run(const struct view *s, struct call_records_range range, j
                         json_t *columns)
 {
     const struct recorded_run *p = s->past;
-    if (!p->load.history.rows_known) {
+    if (!p->outline->history.rows_known) {
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no call records", p->path);
     }
 
@@ -104,16 +105,11 @@ int call_records_of_run(const struct view *s, struct call_records_range range, j
 
 int call_records_ledger(const struct view *s, json_t **ret_ledger)
 {
-    struct ledger ledger;
     if (s->past == NULL) {
         return judge_ledger(&s->cluster, judge_until(&s->cluster), ret_ledger);
     }
 
-    recorded_run_cut(s->past, s->cluster_status.at_us);
-    ledger_make(&s->past->load.history, &ledger);
-    *ret_ledger = judged_ledger(&s->past->load, &ledger);
-    ledger_free(&ledger);
-    return OUTCOME_DONE;
+    return recorded_run_ledger(s->past, s->cluster_status.at_us, ret_ledger);
 }
 
 const char *call_records_word(const json_t *object, const char *key)
@@ -186,7 +182,8 @@ static void keep_rows(json_t *rows, struct story *story)
 
 struct story *call_records_story(const struct view *s, struct call_id call, json_t *rows)
 {
-    struct story *story = cluster_view_story(s, call);
+    struct story *story = NULL;
+    cluster_view_stories(s, &call, 1, &story);
     if (call_id_some(call)) {
         keep_rows(rows, story);
     }
@@ -268,4 +265,39 @@ json_t *call_records_story_json(const struct topology *t, struct story *story)
     struct sentences sentences = {t, json_array()};
     story_sentences(story, add_sentence, &sentences);
     return sentences.all;
+}
+
+json_t *call_records_stories_json(const struct view *s, json_t *rows)
+{
+    json_t *all = json_object();
+    struct call_id *calls = memory_new(json_array_size(rows) + 1, sizeof *calls);
+    size_t n = 0;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const char *call = call_records_word(row, "CallReferenceID");
+        if (json_object_get(all, call) == NULL) {
+            json_object_set_new(all, call, json_null());
+            calls[n++] = call_records_call(row);
+        }
+    }
+
+    struct story **stories = memory_new(n + 1, sizeof(struct story *));
+    cluster_view_stories(s, calls, n, stories);
+
+    /* An object keeps its keys in the order in which they were set. */
+    void *place = json_object_iter(all);
+    for (size_t i = 0; i < n; i++, place = json_object_iter_next(all, place)) {
+        json_t *own_rows = json_copy(rows);
+        if (call_id_some(calls[i])) {
+            keep_rows(own_rows, stories[i]);
+        }
+        json_object_iter_set_new(all, place,
+                                 call_records_story_json(&s->cluster.topology, stories[i]));
+        story_free(&stories[i]);
+        json_decref(own_rows);
+    }
+
+    free(stories);
+    free(calls);
+    return all;
 }

@@ -32,5 +32,7 @@ struct call_id call_records_call(const json_t *row);
 struct story *call_records_story(const struct view *s, struct call_id call, json_t *rows);
 /* The story's sentences, as a new array. */
 json_t *call_records_story_json(const struct topology *t, struct story *story);
+/* The sentences of the calls of all these rows, by CallReferenceID. */
+json_t *call_records_stories_json(const struct view *s, json_t *rows);
 
 #endif

@@ -98,10 +98,12 @@ static int print_history(const struct options *o)
 
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
     outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
-    outcome_need(judge_load(folder, &topology, &run));
     if (keys.forwards || keys.settings) {
+        const struct event_choice requests = {.kinds = jepsen_forwards_kinds};
+        outcome_need(judge_load(folder, &requests, &topology, &run));
         print_forwards(&run.history);
     } else {
+        outcome_need(judge_load(folder, NULL, &topology, &run));
         jepsen_write(stdout, &run.history);
     }
     return OUTCOME_DONE;

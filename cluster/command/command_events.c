@@ -28,9 +28,7 @@ struct held_event {
 
 struct filter {
     const struct topology *topology;
-    enum event_kind kind;
-    struct proc_id node;
-    struct device_id device;
+    struct cluster_view_query query;
     struct held_event *held; /* with --last, a ring of the newest events; else NULL */
     uint64_t held_n, held_max;
     const char *separator; /* before the next object of a JSON array; NULL: there is no array */
@@ -60,24 +58,22 @@ static void print_event(struct filter *f, const struct event *e, const char *lin
     json_decref(object);
 }
 
-/* Whether the event is the answer to a write or read of the key, or shows a replica applying a
- * write. The text of the latter is "key=value". */
+/* The answers to writes and reads, and a replica applying a write, whose text is "key=value". */
+static const enum event_kind of_keys[] = {EVENT_WRITE_ANSWERED, EVENT_READ_ANSWERED,
+                                          EVENT_LOCAL_READ_ANSWERED, EVENT_CONFIG_WRITTEN,
+                                          EVENT_NONE};
+
 static bool is_about_key(const struct event *e)
 {
-    const bool answers = e->kind == EVENT_WRITE_ANSWERED || e->kind == EVENT_READ_ANSWERED ||
-                         e->kind == EVENT_LOCAL_READ_ANSWERED;
     const size_t length = strcspn(e->text, "=");
-    return (answers || e->kind == EVENT_CONFIG_WRITTEN) && length == strlen(key) &&
+    return event_choice_has(&(struct event_choice){.kinds = of_keys}, e) && length == strlen(key) &&
            strncmp(e->text, key, length) == 0;
 }
 
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct filter *f = context;
-    if ((f->kind != EVENT_NONE && e->kind != f->kind) ||
-        (proc_id_some(f->node) && !proc_id_eq(e->proc, f->node)) ||
-        (device_id_some(f->device) && !device_id_eq(e->device, f->device)) ||
-        (key != NULL && !is_about_key(e))) {
+    if (!event_choice_has(&f->query.choice, e) || (key != NULL && !is_about_key(e))) {
         return;
     }
     if (f->held == NULL) {
@@ -143,7 +139,7 @@ static void print_json(struct view *s, struct filter *f)
 
     fputs(",\"events\":[", stdout);
     f->separator = "";
-    cluster_view_events(s, each_event, f);
+    cluster_view_events(s, &f->query, each_event, f);
     print_held(f);
     puts("]}");
 }
@@ -177,23 +173,30 @@ const struct options_spec command_events_spec = {
 
 int command_events(const struct options *o, struct view *s)
 {
+    const enum event_kind one_kind[] = {kind != NULL ? read_kind(kind) : EVENT_NONE, EVENT_NONE};
     struct filter f = {.topology = &s->cluster.topology,
-                       .kind = kind != NULL ? read_kind(kind) : EVENT_NONE,
+                       .query.lines = o->json || csv,
                        .json = o->json,
                        .room = wrap_room(stdout)};
+    if (kind != NULL) {
+        f.query.choice.kinds = one_kind;
+    } else if (key != NULL) {
+        f.query.choice.kinds = of_keys;
+    }
     if (node != NULL) {
-        outcome_need(target_process(node, f.topology, &f.node));
+        outcome_need(target_process(node, f.topology, &f.query.choice.proc));
     }
     if (device != NULL) {
-        f.device = cluster_view_find_device(f.topology, device);
+        f.query.choice.device = cluster_view_find_device(f.topology, device);
     }
     if (last != NULL) {
         f.held_max = options_number("--last", last, 1, LAST_MAX);
+        f.query.last = f.held_max;
         f.held = memory_new(f.held_max, sizeof *f.held);
     }
 
     if (csv) {
-        f.columns = event_text_keys(f.kind);
+        f.columns = event_text_keys(one_kind[0]);
         spreadsheet_head(stdout, f.columns);
     }
 
@@ -202,7 +205,7 @@ int command_events(const struct options *o, struct view *s)
     } else if (o->json) {
         print_json(s, &f);
     } else {
-        cluster_view_events(s, each_event, &f);
+        cluster_view_events(s, &f.query, each_event, &f);
         print_held(&f);
     }
 

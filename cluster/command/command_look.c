@@ -62,7 +62,6 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
 
 struct device_history {
     const struct topology *topology;
-    struct device_id device;
     json_t *list;
     int room;
 };
@@ -70,9 +69,6 @@ struct device_history {
 static void add_to_history(void *context, const struct event *e, const char *line)
 {
     struct device_history *s = context;
-    if (!device_id_eq(e->device, s->device)) {
-        return;
-    }
     if (s->list != NULL) {
         json_array_append_new(s->list, event_text_json(s->topology, e, line));
         return;
@@ -88,10 +84,8 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
                        struct device_id device, bool json)
 {
     const struct topology *t = &s->cluster.topology;
-    struct device_history history = {.topology = t,
-                                     .device = device,
-                                     .list = json ? json_array() : NULL,
-                                     .room = wrap_room(stdout)};
+    struct device_history history = {
+        .topology = t, .list = json ? json_array() : NULL, .room = wrap_room(stdout)};
 
     json_t *now = NULL;
     for (uint32_t i = 0; i < n; i++) {
@@ -113,7 +107,8 @@ static void one_device(const struct view *s, const struct msg_op_device *rows, u
                (int)json_integer_value(json_object_get(now, "epoch")));
     }
 
-    cluster_view_events(s, add_to_history, &history);
+    const struct cluster_view_query query = {.choice.device = device, .lines = json};
+    cluster_view_events(s, &query, add_to_history, &history);
     if (json) {
         table_json(
             cluster_view_add_moment(s, json_pack("{s:i, s:[O*], s:o}", "schema", 1, "registrations",
@@ -287,6 +282,11 @@ static void check_csv(const struct options *o)
     }
 }
 
+static bool lists_past_calls(void)
+{
+    return csv;
+}
+
 const struct options_spec command_calls_spec = {
     .examples = "rehome calls\nrehome calls --run latest --at fault+1s\n"
                 "rehome calls --run latest --csv",
@@ -296,7 +296,8 @@ const struct options_spec command_calls_spec = {
              {"csv", 0, NULL,
               "with --run: all legs that took place, as CSV that is safe in a spreadsheet", &csv,
               NULL}},
-    .check = check_csv};
+    .check = check_csv,
+    .files_suffice = lists_past_calls};
 
 int command_calls(const struct options *o, struct view *s)
 {

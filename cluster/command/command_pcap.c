@@ -24,7 +24,7 @@ static int read_capture(const struct options *o, struct view *s, struct sip_capt
     enum err err = ERR_OK;
     if (o->args_n > 0) {
         TRY(recorded_run_open(o->args[0], &s->past));
-        err = sip_capture_of_run(s->past->file, &s->past->load.history, ret);
+        err = sip_capture_of_run(s->past->file, &s->past->outline->history, ret);
     } else {
         TRY(workdir_cluster(o->cluster, &s->cluster));
         TRY(backend_fetch(&s->cluster, true));

@@ -47,6 +47,7 @@ enum action {
 static const char *tail, *device;
 static bool yes;
 static enum action action;
+static bool reads_only_events;
 static uint32_t tail_n;
 
 static void raft_table(const struct view *s)
@@ -405,11 +406,15 @@ static void check_options(const struct options *o)
     } else {
         tail_n = action == LOG ? LOG_TAIL : TRACE_TAIL;
     }
+
+    /* Only the status tells which node has a role, and the log is the leader's by default. */
+    const bool by_role = o->args[1] != NULL ? target_is_role(o->args[1]) : action == LOG;
+    reads_only_events = o->run != NULL && action != MEMBERS && !by_role;
 }
 
 static bool files_suffice(void)
 {
-    return action >= RECOVER;
+    return action >= RECOVER || reads_only_events;
 }
 
 const struct options_spec command_raft_spec = {

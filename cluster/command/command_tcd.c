@@ -341,7 +341,7 @@ int command_tcd(const struct options *o, struct view *s)
     /* A running cluster's recording holds no rows, but --call can do with its events alone. */
     if (s->past == NULL) {
         outcome_need(read_live(s, rows, columns));
-    } else if (call == NULL || s->past->load.history.rows_known) {
+    } else if (call == NULL || s->past->outline->history.rows_known) {
         outcome_need(call_records_of_run(s, range, rows, columns));
     }
 

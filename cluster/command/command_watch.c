@@ -108,7 +108,7 @@ static void live(struct watching *w)
 /* Feed the events in (from_us, to_us] to the dashboard. To go back in time, start over. */
 static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
 {
-    const struct history *h = &w->s->past->load.history;
+    const struct history *h = &w->s->past->whole.history;
     if (to_us < from_us) {
         reset_dashboard(w);
         from_us = INT64_MIN;
@@ -178,8 +178,16 @@ static void play_recording(struct watching *w, bool from_begin)
     }
 }
 
+static bool plays_run;
+
+static bool files_suffice(void)
+{
+    return plays_run;
+}
+
 static void read_speed(const struct options *o)
 {
+    plays_run = o->run != NULL;
     if (speed != NULL) {
         speed_m = options_rate("--speed", speed);
     }
@@ -205,7 +213,8 @@ const struct options_spec command_watch_spec = {
            "a terminal. ? lists the keys, and q quits.",
     .rows = {OPTIONS_RUN,
              {"speed", 0, "X", "of a recorded run: 2 is twice as fast (default: 1)", NULL, &speed}},
-    .check = read_speed};
+    .check = read_speed,
+    .files_suffice = files_suffice};
 
 int command_watch(const struct options *o, struct view *s)
 {
@@ -214,6 +223,9 @@ int command_watch(const struct options *o, struct view *s)
     w.picture.topology = &s->cluster.topology;
     w.picture.name = s->cluster.name;
     reset_dashboard(&w);
+    if (s->past != NULL) {
+        TRY(recorded_run_load(s->past));
+    }
 
     tick_catch_interrupts();
     if (!screen_open()) {

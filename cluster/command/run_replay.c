@@ -6,6 +6,7 @@
 #include "cluster/judge/recording/run_programs.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
+#include "cluster/web/live/raft_traffic.h"
 #include "cluster/web/live/replay_file.h"
 #include "cluster/web/live/run_list.h"
 #include "node/base/minmax.h"
@@ -15,15 +16,40 @@
 
 #define LONGEST_US      INT64_C(300000000) /* that one file holds */
 #define BEFORE_FAULT_US 2000000
+#define BEYOND_US       (5000000 + RAFT_TRAFFIC_FLIGHT_US) /* the last part of messages reaches so far */
 #define RECORDS_MAX     300 /* the newest, with the stories of their calls */
+
+static int check_reading(const char *path, enum err err)
+{
+    if (err != ERR_OK) {
+        return outcome_error(outcome_of_file(err), NULL, "cannot read %s: %s", path, err_text(err));
+    }
+    return OUTCOME_DONE;
+}
 
 /* -- The window. -- */
 
+/* A skim spoils the states of a playback, so it gets one of its own. */
+static int read_timeline(const char *path, json_t **ret_timeline)
+{
+    struct run_list_run *run = NULL;
+    TRY(check_reading(path, run_list_open(path, &run)));
+
+    const int code = check_reading(path, playback_skim(&run->playback));
+    if (code == OUTCOME_DONE) {
+        *ret_timeline = timeline_json(run->playback.timeline, &run->topology, 0, 0, 1);
+    }
+    run_list_close(&run);
+    return code;
+}
+
 /* From just before a fault until the cluster has had its time to recover from the heal. */
-static int around_fault(const char *text, struct replay_file *r)
+static int around_fault(const char *path, const char *text, struct replay_file *r)
 {
     const struct topology *t = r->playback->config.topology;
-    json_t *timeline = timeline_json(r->playback->timeline, t, 0, 0, 1);
+    json_t *timeline = NULL;
+    TRY(read_timeline(path, &timeline));
+
     const json_t *faults = json_object_get(timeline, "faults");
     const uint32_t nth = options_number("--fault", text, 1, UINT32_MAX);
     const size_t n = json_array_size(faults);
@@ -51,7 +77,7 @@ static int choose_window(const struct recorded_run *run, const struct run_replay
     r->until_us = r->playback->end_us;
 
     if (window->fault != NULL) {
-        TRY(around_fault(window->fault, r));
+        TRY(around_fault(run->path, window->fault, r));
     }
     if (window->from != NULL) {
         TRY(recorded_run_moment(run, window->from, &at_us));
@@ -120,69 +146,43 @@ static json_t *verdict_of(const json_t *verdict)
     return part;
 }
 
-static json_t *stories_of(const struct view *s, json_t *rows)
-{
-    json_t *stories = json_object();
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        const json_t *row = json_array_get(rows, i);
-        const char *call = call_records_word(row, "CallReferenceID");
-        if (json_object_get(stories, call) != NULL) {
-            continue;
-        }
-
-        json_t *own_rows = json_copy(rows);
-        struct story *story = call_records_story(s, call_records_call(row), own_rows);
-        json_object_set_new(stories, call, call_records_story_json(&s->cluster.topology, story));
-        story_free(&story);
-        json_decref(own_rows);
-    }
-    return stories;
-}
-
-static int add_calls(const struct view *s, const struct replay_file *r)
+static int add_calls(const struct view *s, const json_t *verdict, const struct replay_file *r)
 {
     const int64_t offset_us = r->playback->head.dashboard->site.wall_offset_us;
     const struct call_records_range range = {r->until_us + offset_us, RECORDS_MAX};
     json_t *rows = json_array();
     json_object_set_new(r->calls, "rows", rows);
     json_object_set_new(r->calls, "most", json_integer(RECORDS_MAX));
-    if (s->past->load.history.rows_known) {
+    if (s->past->outline->history.rows_known) {
         TRY(call_records_of_run(s, range, rows, NULL));
     }
 
-    json_object_set_new(r->calls, "stories", stories_of(s, rows));
+    json_object_set_new(r->calls, "stories", call_records_stories_json(s, rows));
     json_object_set_new(r->calls, "words",
                         json_array_size(rows) > 0 ? explain_all_json() : json_array());
-
-    json_t *ledger = NULL;
-    TRY(call_records_ledger(s, &ledger));
-    json_object_set_new(r->calls, "ledger", ledger);
+    json_object_set(r->calls, "ledger", json_object_get(verdict, "ledger"));
     return OUTCOME_DONE;
 }
 
 /* -- The file. -- */
 
-static int unreadable(const char *path, enum err err)
+/* Read the run as far as the file shows it. Of the rest, the page lists only the faults. */
+static enum err read_window(const struct replay_file *r)
 {
-    return outcome_error(outcome_of_file(err), NULL, "cannot read %s: %s", path, err_text(err));
+    struct playback *p = r->playback;
+    while (p->head.at_us < min(r->until_us + BEYOND_US, p->end_us)) {
+        TRY(playback_read(p, p->end_us));
+    }
+    return playback_skim(p);
 }
 
 static int add_opened(const struct view *s, const struct run_replay_window *window,
-                      struct replay_file *r, FILE *out)
+                      const json_t *verdict, struct replay_file *r, FILE *out)
 {
-    enum err err = ERR_OK;
-    while (err == ERR_OK && r->playback->head.at_us < r->playback->end_us) {
-        err = playback_read(r->playback, r->playback->end_us);
-    }
-    if (err != ERR_OK) {
-        return unreadable(s->past->path, err);
-    }
-
     TRY(choose_window(s->past, window, r));
-    TRY(add_calls(s, r));
-
-    err = replay_file_add(out, r);
-    return err == ERR_OK ? OUTCOME_DONE : unreadable(s->past->path, err);
+    TRY(check_reading(s->past->path, read_window(r)));
+    TRY(add_calls(s, verdict, r));
+    return check_reading(s->past->path, replay_file_add(out, r));
 }
 
 static int add_run(FILE *out, const char *folder, const json_t *verdict,
@@ -193,16 +193,13 @@ static int add_run(FILE *out, const char *folder, const json_t *verdict,
         cluster_view_open(NULL, &(struct options){.run = folder}, CLUSTER_VIEW_NOTHING, &view));
 
     struct run_list_run *run = NULL;
-    const enum err err = run_list_open(view.past->path, &run);
-    if (err != ERR_OK) {
-        return unreadable(view.past->path, err);
-    }
+    TRY(check_reading(view.past->path, run_list_open(view.past->path, &run)));
 
     struct replay_file replay = {.name = json_text_at(listed_or_null, "name"),
                                  .playback = &run->playback,
                                  .verdict = verdict_of(verdict),
                                  .calls = json_object()};
-    const int code = add_opened(&view, window, &replay, out);
+    const int code = add_opened(&view, window, verdict, &replay, out);
 
     if (listed_or_null != NULL) {
         json_t *steps = runfile_steps(run->playback.config.file);

@@ -59,7 +59,7 @@ const char *event_explanation(enum event_kind kind)
 enum event_kind event_named(const char *word)
 {
     for (unsigned i = EVENT_NONE + 1; i < EVENT_COUNT; i++) {
-        if (strcmp(words[i], word) == 0) {
+        if (words[i][0] == word[0] && strcmp(words[i], word) == 0) {
             return (enum event_kind)i;
         }
     }

@@ -6,6 +6,7 @@
 #include "cluster/judge/recording/load.h"
 #include "cluster/judge/recording/recording.h"
 #include "cluster/judge/recording/run_clock.h"
+#include "cluster/judge/recording/run_outline.h"
 #include "cluster/judge/recording/runfile.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/lapses.h"
@@ -354,7 +355,19 @@ int judge_open(const char *run_folder, struct topology *ret_topology, struct jud
     return OUTCOME_DONE;
 }
 
-int judge_load(const char *run_folder, struct topology *ret_topology, struct load *ret)
+static enum err load_some(struct runfile *file, const struct topology *topology,
+                          const struct event_choice *choice, struct load *ret)
+{
+    struct run_outline *sketch = NULL;
+    TRY(run_outline_sketch(file, topology, &sketch));
+
+    const enum err err = load_chosen(sketch, choice, ret);
+    run_outline_free(&sketch);
+    return err;
+}
+
+int judge_load(const char *run_folder, const struct event_choice *choice_or_null,
+               struct topology *ret_topology, struct load *ret)
 {
     char path[WORKDIR_PATH_MAX];
     struct runfile *file = NULL;
@@ -362,7 +375,9 @@ int judge_load(const char *run_folder, struct topology *ret_topology, struct loa
 
     snprintf(path, sizeof path, "%s/" RUNFILE_NAME, run_folder);
     enum err err = runfile_open_read_only(path, &file);
-    if (err == ERR_OK) {
+    if (err == ERR_OK && choice_or_null != NULL) {
+        err = load_some(file, ret_topology, choice_or_null, ret);
+    } else if (err == ERR_OK) {
         err = load_run(file, ret_topology, ret);
     }
     runfile_free(&file);

@@ -9,6 +9,7 @@ rehome_library(recording
         ending_programs.c
         ending_raft.c
         ending_reason.c
+        event_choice.c
         exercised_json.c
         jepsen.c
         jepsen_forwards.c
@@ -34,6 +35,7 @@ rehome_library(recording
         old_writes.c
         run_figures.c
         run_settings.c
+        run_survey.c
         run_tables.c
         runfile.c
         runfile_topology.c

@@ -6,6 +6,18 @@
 #include "node/base/minmax.h"
 #include "node/base/workload_key.h"
 
+const enum event_kind jepsen_forwards_kinds[] = {EVENT_WRITE_ASKED,
+                                                 EVENT_WRITE_ANSWERED,
+                                                 EVENT_READ_ASKED,
+                                                 EVENT_READ_ANSWERED,
+                                                 EVENT_LOCAL_READ_ASKED,
+                                                 EVENT_LOCAL_READ_ANSWERED,
+                                                 EVENT_FORWARD_ASKED,
+                                                 EVENT_FORWARD_ANSWERED,
+                                                 EVENT_FORWARD_READ_ASKED,
+                                                 EVENT_FORWARD_READ_ANSWERED,
+                                                 EVENT_NONE};
+
 /* A refused write and a failed read say nothing. Porcupine's parser would take a `:fail` for an
  * operation that never ends. */
 static bool says_something(const struct request *r)

@@ -19,5 +19,7 @@ struct jepsen_forwards_counts {
 
 struct jepsen_forwards_counts jepsen_forwards_write(FILE *f, const struct history *h,
                                                     struct jepsen_forwards_keys keys);
+/* The kinds of events that it reads; the list ends with EVENT_NONE. */
+extern const enum event_kind jepsen_forwards_kinds[];
 
 #endif

@@ -78,7 +78,7 @@ static enum err take_pieces(struct judged *j, struct pieces *p)
     }
 
     struct leg_reader reader = {s, &j->figures};
-    TRY(run_tables_legs(s->db, s->blank.topology, &s->lives, NULL, take_leg, &reader));
+    TRY(run_tables_legs(s->db, s->blank.topology, &s->survey.lives, NULL, take_leg, &reader));
     run_figures_finish(&j->figures);
     j->outage = unhealed_outage_find(&p->piece.history);
     j->ledger = p->sum;
@@ -358,14 +358,24 @@ static json_t *ledger_json(const struct load *run, const struct ledger *l,
     return o;
 }
 
-json_t *judged_ledger(const struct load *run, const struct ledger *l)
+enum err judged_ledger(struct runfile *runfile, const struct topology *topology, int64_t at_us,
+                       int64_t piece_events, json_t **ret_ledger)
 {
-    struct ledger_list wrong = {0};
-    ledger_list_add(&wrong, run, l, true);
+    struct pieces *p = NULL;
+    TRY(pieces_new(runfile, topology, piece_events, HISTORY_FOREVER, &p));
 
-    json_t *o = ledger_json(run, l, &wrong);
+    struct ledger_list wrong = {0};
+    enum err err = ERR_OK;
+    while (pieces_remain(p) && (err = pieces_count(p, at_us)) == ERR_OK) {
+        ledger_list_add(&wrong, &p->piece, p->piece.history.ledger, true);
+    }
+    if (err == ERR_OK) {
+        *ret_ledger = ledger_json(&p->whole->outline, &p->sum, &wrong);
+    }
+
     ledger_list_free(&wrong);
-    return o;
+    pieces_free(&p);
+    return err;
 }
 
 static json_t *checks_json(const struct judged *j)

@@ -44,9 +44,10 @@ MUST_CHECK enum err judged_make_by(struct runfile *runfile, const struct topolog
                                    judged_older *older, int64_t piece_events,
                                    struct judged *ret_judged);
 void judged_free(struct judged *judged);
-/* The JSON `ledger` of a run, a new reference. Its key `wrong` lists the legs that the ledger
- * cannot account for. */
-json_t *judged_ledger(const struct load *run, const struct ledger *ledger);
+/* The JSON `ledger` of a run as it stood at a moment, a new reference. Its key `wrong` lists the
+ * legs that the ledger cannot account for. `piece_events` and the errors as for judged_make_by. */
+MUST_CHECK enum err judged_ledger(struct runfile *runfile, const struct topology *topology,
+                                  int64_t at_us, int64_t piece_events, json_t **ret_ledger);
 /* The first check of the call records that failed, or else could not look; NULL if there is none.
  * The ledger's counts do not show a row that changed, or what was found before a trim. */
 const struct check_result *judged_records_flaw(const struct judged *judged);

@@ -61,7 +61,9 @@ static void keep_rows(struct load *l, int64_t from_us, int64_t until_us)
         }
     }
 
-    memcpy(l->rows + kept, others, n * sizeof others[0]);
+    for (size_t i = 0; i < n; i++) {
+        l->rows[kept + i] = others[i];
+    }
     free(others);
     h->rows_all_n = max(h->rows_all_n, h->rows_n);
     h->rows_n = kept;
@@ -159,12 +161,6 @@ static void carry_events(struct load *l, int64_t cut_us)
     h->events_n -= before - carried;
 }
 
-/* An inferred fault is dated back from its effect, perhaps to before the start of the run. */
-static bool is_inferred(const struct event *e)
-{
-    return event_is_fault(e) && event_fault_is_outside(e);
-}
-
 /* `loaded_us`: the events until then are there already. */
 static enum err read_events(struct run_outline *s, struct load *l, int64_t loaded_us,
                             int64_t end_us)
@@ -175,7 +171,7 @@ static enum err read_events(struct run_outline *s, struct load *l, int64_t loade
 
     const struct event *e = NULL;
     while ((e = run_events_peek(s->events)) != NULL && e->at.us <= end_us) {
-        if (e->at.us >= s->from_us || is_inferred(e)) {
+        if (run_outline_has(s, e)) {
             l->events = memory_grow(l->events, h->events_n, &capacity, sizeof *e);
             l->events[h->events_n++] = *e;
         }
@@ -210,7 +206,7 @@ static enum err read_legs(const struct run_outline *s, struct load *l, int64_t f
     h->legs = l->legs;
     h->legs_n = 0;
 
-    const enum err err = run_tables_legs(s->db, h->topology, &s->lives, &ids, take_leg, l);
+    const enum err err = run_tables_legs(s->db, h->topology, &s->survey.lives, &ids, take_leg, l);
     free(ids.at);
     return err;
 }
@@ -327,6 +323,170 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
         load_free(ret_load);
     }
     return err;
+}
+
+/* -- Some events and their legs, from a sketch. -- */
+
+struct leg_call {
+    struct call_id call;
+    int64_t id;
+};
+
+struct batch {
+    const struct run_outline *sketch;
+    struct load load;
+    size_t events_room, legs_room, ids_room;
+    /* Only for load_batches. */
+    size_t most;
+    load_take *take;
+    void *context;
+    struct leg_call *calls; /* of all legs, sorted */
+    size_t calls_n, calls_room;
+    enum err err;
+};
+
+static void append_event(void *batch, const struct event *e)
+{
+    struct batch *b = batch;
+    struct load *l = &b->load;
+    l->events = memory_grow(l->events, l->history.events_n, &b->events_room, sizeof *e);
+    l->events[l->history.events_n++] = *e;
+}
+
+static void append_leg(void *batch, int64_t id, struct history_leg *leg)
+{
+    struct batch *b = batch;
+    struct load *l = &b->load;
+    if (leg->begin_us >= b->sketch->from_us && load_cut_leg(leg, b->sketch->until_us)) {
+        l->legs = memory_grow(l->legs, l->history.legs_n, &b->legs_room, sizeof *leg);
+        l->leg_ids = memory_grow(l->leg_ids, l->history.legs_n, &b->ids_room, sizeof id);
+        take_leg(l, id, leg);
+    }
+}
+
+/* Make a history of the batch's events, and of the legs with these ids or else all. */
+static enum err complete(struct batch *b, const struct sorted_keys *ids_or_null)
+{
+    const struct run_outline *s = b->sketch;
+    struct load *l = &b->load;
+    struct history *h = &l->history;
+    const size_t events_n = h->events_n;
+    *h = s->blank;
+    h->events = l->events;
+    h->events_n = events_n;
+
+    b->legs_room = b->ids_room = 0; /* add_open_legs has resized both */
+    TRY(run_tables_legs(s->db, h->topology, &s->survey.lives, ids_or_null, append_leg, b));
+    h->legs = l->legs;
+
+    history_prepare(h);
+    if (s->until_us < INT64_MAX) {
+        add_open_legs(l, h->topology);
+    }
+    return ERR_OK;
+}
+
+enum err load_chosen(struct run_outline *s, const struct event_choice *choice,
+                     struct load *ret_load)
+{
+    struct batch b = {.sketch = s, .load.events = memory_new(1, sizeof(struct event))};
+    enum err err = run_outline_each(s, choice, INT64_MIN, INT64_MAX, append_event, &b);
+    if (err == ERR_OK) {
+        err = complete(&b, NULL);
+    }
+    if (err != ERR_OK) {
+        load_free(&b.load);
+        return err;
+    }
+
+    b.load.history.begin_us = s->outline.history.begin_us;
+    b.load.history.end_us = s->outline.history.end_us;
+    *ret_load = b.load;
+    return ERR_OK;
+}
+
+static void note_call(void *batch, int64_t id, struct call_id call)
+{
+    struct batch *b = batch;
+    b->calls = memory_grow(b->calls, b->calls_n, &b->calls_room, sizeof *b->calls);
+    b->calls[b->calls_n++] = (struct leg_call){call, id};
+}
+
+static int by_call(const void *a, const void *b)
+{
+    return compare(((const struct leg_call *)a)->call.v, ((const struct leg_call *)b)->call.v);
+}
+
+static void add_legs_of(const struct batch *b, struct call_id call, struct sorted_keys *ids)
+{
+    const struct leg_call wanted = {.call = call};
+    const struct leg_call *leg = bsearch(&wanted, b->calls, b->calls_n, sizeof wanted, by_call);
+    if (leg == NULL) {
+        return;
+    }
+
+    while (leg > b->calls && call_id_eq(leg[-1].call, call)) {
+        leg--;
+    }
+    for (; leg < b->calls + b->calls_n && call_id_eq(leg->call, call); leg++) {
+        sorted_keys_add(ids, leg->id);
+    }
+}
+
+static void hand_over(struct batch *b)
+{
+    struct history *h = &b->load.history;
+    struct sorted_keys ids = {0};
+    for (size_t i = 0; i < h->events_n; i++) {
+        const struct event *e = &b->load.events[i];
+        if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
+            add_legs_of(b, e->call, &ids);
+        }
+    }
+    sorted_keys_sort(&ids);
+    sorted_keys_drop_repeats(&ids);
+
+    if (b->err == ERR_OK) {
+        b->err = complete(b, &ids);
+    }
+    if (b->err == ERR_OK) {
+        b->take(b->context, h);
+    }
+
+    history_free(h);
+    h->events_n = 0;
+    free(ids.at);
+}
+
+static void fill_batch(void *batch, const struct event *e)
+{
+    struct batch *b = batch;
+    if (b->load.history.events_n == b->most) {
+        hand_over(b);
+    }
+    append_event(b, e);
+}
+
+enum err load_batches(struct run_outline *s, int64_t until_us, size_t most, load_take *take,
+                      void *context)
+{
+    struct batch b = {.sketch = s,
+                      .most = most,
+                      .take = take,
+                      .context = context,
+                      .calls = memory_new(1, sizeof(struct leg_call))};
+    enum err err = run_tables_leg_calls(s->db, note_call, &b);
+    if (err == ERR_OK) {
+        qsort(b.calls, b.calls_n, sizeof *b.calls, by_call);
+        err = run_outline_each(s, &(struct event_choice){0}, INT64_MIN, until_us, fill_batch, &b);
+    }
+    if (err == ERR_OK && b.load.history.events_n > 0) {
+        hand_over(&b);
+    }
+
+    load_free(&b.load);
+    free(b.calls);
+    return err != ERR_OK ? err : b.err;
 }
 
 void load_free(struct load *load)

@@ -2,6 +2,7 @@
 #ifndef CLUSTER_JUDGE_RECORDING_LOAD_H
 #define CLUSTER_JUDGE_RECORDING_LOAD_H
 
+#include "cluster/judge/recording/event_choice.h"
 #include "cluster/judge/recording/run_clock.h"
 #include "cluster/judge/recording/trimmed.h"
 #include "node/base/wall.h"
@@ -28,6 +29,15 @@ MUST_CHECK enum err load_run(struct runfile *runfile, const struct topology *top
  * run_outline_hand_over. Free it with load_free, also after an error. Errors as load_run. */
 MUST_CHECK enum err load_piece(struct run_outline *whole, const struct history_part *part,
                                int64_t end_us, struct load *piece);
+/* Load the chosen events of a sketch (run_outline.h) and all legs, but no call records. The history
+ * has the span of the whole run. Errors as load_run. */
+MUST_CHECK enum err load_chosen(struct run_outline *sketch, const struct event_choice *choice,
+                                struct load *ret_load);
+/* Give `take` the events of a sketch until a moment, `most` at a time. Each batch has the legs of
+ * the calls that begin or change in it. Errors as load_run. */
+typedef void load_take(void *context, const struct history *batch);
+MUST_CHECK enum err load_batches(struct run_outline *sketch, int64_t until_us, size_t most,
+                                 load_take *take, void *context);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
  * shows only its last life.
  * Errors   ERR_IO */

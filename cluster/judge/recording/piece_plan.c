@@ -122,6 +122,15 @@ void piece_plan_init(struct piece_plan *p, const struct run_outline *s, int64_t 
     plan_end(p, max(begin_us, p->part.from_us));
 }
 
+void piece_plan_stop(struct piece_plan *p)
+{
+    const struct history_part *all = &p->whole->blank.part;
+    p->part.until_us = all->until_us;
+    p->part.next_cut_us = p->part.from_us < all->until_us ? all->next_cut_us : 0;
+    p->part.outline = NULL;
+    p->last = true;
+}
+
 void piece_plan_next(struct piece_plan *p)
 {
     ASSERT(!p->last);

@@ -31,5 +31,7 @@ void piece_plan_init(struct piece_plan *plan, const struct run_outline *whole, i
                      int64_t whole_from_us);
 /* Plan the piece after one that is not the last. */
 void piece_plan_next(struct piece_plan *plan);
+/* Make the present piece the last, as if the run ended in it. */
+void piece_plan_stop(struct piece_plan *plan);
 
 #endif

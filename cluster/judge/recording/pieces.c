@@ -87,18 +87,44 @@ static void join_findings(struct pieces *p)
     }
 }
 
-enum err pieces_judge(struct pieces *p)
+static enum err load_next(struct pieces *p, int64_t until_us)
 {
-    struct history *h = &p->piece.history;
     if (p->n++ > 0) {
         piece_plan_next(&p->plan);
     }
-    ledger_free(&p->ledger);
-    TRY(load_piece(p->whole, &p->plan.part, p->plan.end_us, &p->piece));
+    if (until_us < INT64_MAX && until_us <= p->plan.end_us) {
+        piece_plan_stop(&p->plan);
+    }
 
-    ledger_make(h, &p->ledger);
+    ledger_free(&p->ledger);
+    return load_piece(p->whole, &p->plan.part, p->plan.end_us, &p->piece);
+}
+
+static void make_ledger(struct pieces *p)
+{
+    ledger_make(&p->piece.history, &p->ledger);
     ledger_add(&p->whole->outline.history, &p->sum, &p->ledger);
-    h->ledger = &p->ledger;
+    p->piece.history.ledger = &p->ledger;
+}
+
+enum err pieces_count(struct pieces *p, int64_t until_us)
+{
+    TRY(load_next(p, until_us));
+    if (p->plan.last) {
+        load_cut(&p->piece, until_us);
+        load_cut(&p->whole->outline, until_us); /* a later fault casts no doubt */
+    }
+
+    make_ledger(p);
+    return ERR_OK;
+}
+
+enum err pieces_judge(struct pieces *p)
+{
+    struct history *h = &p->piece.history;
+    TRY(load_next(p, INT64_MAX));
+
+    make_ledger(p);
     p->results_n = check_part(h, p->results);
     if (p->n == 1 && p->plan.last) {
         return ERR_OK;

@@ -31,6 +31,9 @@ void pieces_free(struct pieces **pieces);
 bool pieces_remain(const struct pieces *pieces);
 /* Load and judge the next piece. After an error, as of load_piece, only pieces_free is allowed. */
 MUST_CHECK enum err pieces_judge(struct pieces *pieces);
+/* Instead of pieces_judge: load the next piece and make only its ledger, of what was known at
+ * `until_us`. The piece with that moment is the last. */
+MUST_CHECK enum err pieces_count(struct pieces *pieces, int64_t until_us);
 /* After the last piece: give away the run, without its ledger. That is the only piece, or else the
  * outline (run_outline.h). Free it with load_free. */
 void pieces_hand_over(struct pieces *pieces, struct load *ret_run);

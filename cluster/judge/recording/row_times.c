@@ -153,7 +153,7 @@ int64_t row_times_moment(const struct row_times *t, const struct history_row *ro
     const int64_t wall_us = row->at_us + run_clock_wall_shift(&s->outline.clocks, name);
 
     if (!has_clock) {
-        return wall_us - s->lives.clock.offset_us;
+        return wall_us - s->survey.lives.clock.offset_us;
     }
     if (w != NULL) {
         return w->at_us == LIFE_CLOCKS_BEFORE ? LIFE_CLOCKS_BEFORE : dated_at(w, wall_us);

@@ -6,6 +6,9 @@
 #include "node/base/minmax.h"
 #include "node/database/database.h"
 
+/* A lookup through the index costs about as much as a scan of this many rows. */
+#define INDEX_COST 4
+
 struct list {
     struct event *at;
     size_t n, capacity;
@@ -13,8 +16,9 @@ struct list {
 };
 
 struct run_events {
+    sqlite3 *db;
     const struct topology *topology;
-    const struct life_clocks *lives;
+    const struct run_survey *survey;
     sqlite3_stmt *rows; /* the columns of an event, and then the time by which they are sorted */
     int code;           /* of the last step; SQLITE_ROW: that row is not read yet */
     struct list moment; /* the file's events of one microsecond */
@@ -28,66 +32,10 @@ static void append(struct list *list, const struct event *e)
     list->at[list->n++] = *e;
 }
 
-/* -- Lives. -- */
-
-/* A row of the query in run_events_lives. */
-static struct event numbered_event(const struct topology *t, sqlite3_stmt *s)
-{
-    const bool starts = sqlite3_column_type(s, 5) != SQLITE_NULL;
-    return (struct event){.kind = starts ? EVENT_PROCESS_START : EVENT_NONE,
-                          .proc = line_proc(t, run_tables_text(s, 0)),
-                          .incarnation = {(uint64_t)sqlite3_column_int64(s, 1)},
-                          .seq = (uint64_t)sqlite3_column_int64(s, 2),
-                          .at = {sqlite3_column_int64(s, 3)},
-                          .wall_us = sqlite3_column_int64(s, 4),
-                          .value2 = sqlite3_column_int64(s, 5)};
-}
-
 static int64_t moment_of(const struct life_clocks *lives, const struct event *e)
 {
     const struct life *life = life_clocks_of(lives, e->proc, e->incarnation);
     return life_clocks_moment(lives, life, e->wall_us - e->at.us, e->at.us);
-}
-
-enum err run_events_lives(sqlite3 *db, const struct topology *topology,
-                          struct life_clocks_clock clock, int64_t from_us,
-                          struct life_clocks *ret_lives, uint32_t *ret_gaps)
-{
-    sqlite3_stmt *s = NULL;
-    TRY(run_tables_prepare(db,
-                           "SELECT process, incarnation, seq, at_us, wall_us,"
-                           " CASE kind WHEN 'process_start' THEN value2 END"
-                           " FROM event ORDER BY process, incarnation, seq",
-                           &s));
-
-    struct list firsts = {0}, after_gaps = {0};
-    struct event last = {0};
-    int code = SQLITE_ROW;
-    while ((code = sqlite3_step(s)) == SQLITE_ROW) {
-        const struct event e = numbered_event(topology, s);
-        const bool goes_on = firsts.n > 0 && proc_id_eq(e.proc, last.proc) &&
-                             incarnation_eq(e.incarnation, last.incarnation);
-        if (!goes_on || e.kind == EVENT_PROCESS_START) {
-            append(&firsts, &e);
-        }
-
-        /* Guests have no gaps: several operators share that id. */
-        if (goes_on && e.proc.v <= PROCS_MAX && e.seq > last.seq + 1) {
-            append(&after_gaps, &e);
-        }
-        last = e;
-    }
-    sqlite3_finalize(s);
-
-    life_clocks_find(ret_lives, topology, clock, firsts.at, firsts.n);
-    *ret_gaps = 0;
-    for (size_t i = 0; i < after_gaps.n; i++) {
-        *ret_gaps += moment_of(ret_lives, &after_gaps.at[i]) >= from_us;
-    }
-
-    free(firsts.at);
-    free(after_gaps.at);
-    return database_err(code);
 }
 
 /* -- The order of time. -- */
@@ -136,47 +84,146 @@ static void shift_of(sqlite3_context *context, int n, sqlite3_value **args)
     ASSERT(n == 2);
 
     const struct proc_id proc = line_proc(r->topology, name != NULL ? name : "");
-    const struct life *life = life_clocks_of(r->lives, proc, incarnation);
+    const struct life *life = life_clocks_of(&r->survey->lives, proc, incarnation);
     sqlite3_result_int64(context, life != NULL ? life->shift_us : 0);
 }
 
-/* The file's index gives the order, unless a life ran on a clock that was not measured. */
-static enum err prepare(struct run_events *r, sqlite3 *db)
-{
-    bool shifted = false;
-    for (const struct life *life = r->lives->at; life < r->lives->at + r->lives->n; life++) {
-        shifted = shifted || (life->shift_us != 0 && !life->before);
-    }
-    if (!shifted) {
-        return run_tables_prepare(
-            db, "SELECT " EVENT_COLUMN_NAMES ", at_us FROM event" EVENT_OR_OLDER " ORDER BY at_us",
-            &r->rows);
-    }
+/* -- The query. -- */
 
-    TRY(database_err(
-        sqlite3_create_function(db, "shift", 2, SQLITE_UTF8, r, shift_of, NULL, NULL)));
-    return run_tables_prepare(db,
-                              "SELECT " EVENT_COLUMN_NAMES ", at_us + shift(process, incarnation)"
-                              " AS moment FROM event" EVENT_OR_OLDER " ORDER BY moment",
-                              &r->rows);
+static void add_ids(sqlite3_str *sql, const struct sorted_keys *ids, const char **separator)
+{
+    for (size_t i = 0; i < ids->n; i++) {
+        sqlite3_str_appendf(sql, "%s%lld", *separator, (long long)ids->at[i]);
+        *separator = ",";
+    }
 }
 
-enum err run_events_new(sqlite3 *db, const struct topology *topology,
-                        const struct life_clocks *lives, struct run_events **ret)
+/* The survey knows the rows of the rare kinds, so only a frequent kind needs a search. Returns
+ * whether there is one. */
+static bool add_kinds(sqlite3_str *sql, const struct run_survey *survey,
+                      const enum event_kind *kinds, const struct sorted_keys *more_ids)
 {
-    struct run_events *r = memory_new(1, sizeof *r);
-    r->topology = topology;
-    r->lives = lives;
+    const char *separator = "";
+    sqlite3_str_appendall(sql, "(id IN (");
+    add_ids(sql, more_ids, &separator);
+    for (const enum event_kind *k = kinds; *k != EVENT_NONE; k++) {
+        add_ids(sql, &survey->kinds[*k].rows, &separator);
+    }
+    sqlite3_str_appendall(sql, ")");
 
-    const enum err err = prepare(r, db);
-    if (err != ERR_OK) {
-        run_events_free(&r);
-        return err;
+    bool searches = false;
+    for (const enum event_kind *k = kinds; *k != EVENT_NONE; k++) {
+        if (survey->kinds[*k].frequent) {
+            sqlite3_str_appendf(sql, " OR kind = %Q", event_word(*k));
+            searches = true;
+        }
+    }
+    sqlite3_str_appendall(sql, ")");
+    return searches;
+}
+
+/* Returns whether the rows must be searched for. */
+static bool add_choice(sqlite3_str *sql, const struct run_events *r, const struct event_choice *c)
+{
+    bool searches = true;
+    if (c->kinds != NULL) {
+        searches = add_kinds(sql, r->survey, c->kinds, &(struct sorted_keys){0});
+    } else {
+        sqlite3_str_appendall(sql, "1");
     }
 
+    if (proc_id_some(c->proc)) {
+        sqlite3_str_appendf(sql, " AND process = %Q", topology_name(r->topology, c->proc));
+    }
+    if (device_id_some(c->device)) {
+        /* Older files may give a phone's serial number with fewer digits. */
+        const char *name = topology_device_name(r->topology, c->device);
+        sqlite3_str_appendf(sql, " AND (device = %Q OR length(device) < length(%Q)", name, name);
+        sqlite3_str_appendall(sql, " AND device GLOB 'SEP*')");
+    }
+
+    for (size_t i = 0; i < c->calls_n; i++) {
+        char text[CALL_ID_DIGITS + 1];
+        sqlite3_str_appendf(sql, "%s%Q%s", i == 0 ? " OR call IN (" : ",",
+                            call_id_text(c->calls[i], text), i + 1 == c->calls_n ? ")" : "");
+    }
+    return searches || c->calls_n > 0;
+}
+
+/* Whether the index of the times finds the rows of a period sooner than a scan of all rows. */
+static bool is_short(const struct run_survey *survey, int64_t from_us, int64_t until_us)
+{
+    const double period_us =
+        (double)min(until_us, survey->last_us) - (double)max(from_us, survey->first_us);
+    return period_us * INDEX_COST < (double)survey->last_us - (double)survey->first_us;
+}
+
+/* Start the query for the rows of from_us..until_us that meet `condition`, which is freed. The
+ * index gives the order, unless a life ran on a clock that was not measured. */
+static enum err start(struct run_events *r, sqlite3_str *condition, bool by_index, int64_t from_us,
+                      int64_t until_us)
+{
+    const bool shifted = r->survey->shifted;
+    char *where = sqlite3_str_finish(condition);
+    memory_need(where != NULL);
+    char *sql = sqlite3_mprintf(
+        "SELECT " EVENT_COLUMN_NAMES ", %s AS moment FROM event %s" EVENT_OR_OLDER
+        " WHERE (%s) AND moment BETWEEN %lld AND %lld ORDER BY moment, id",
+        shifted ? "at_us + shift(process, incarnation)" : "at_us",
+        by_index && !shifted ? "" : "NOT INDEXED", where, (long long)from_us, (long long)until_us);
+    memory_need(sql != NULL);
+    sqlite3_free(where);
+
+    run_events_stop(r);
+    enum err err = ERR_OK;
+    if (shifted) {
+        err = database_err(
+            sqlite3_create_function(r->db, "shift", 2, SQLITE_UTF8, r, shift_of, NULL, NULL));
+    }
+    if (err == ERR_OK) {
+        err = run_tables_prepare(r->db, sql, &r->rows);
+    }
+    sqlite3_free(sql);
+    TRY(err);
+
+    r->moment.taken = r->moment.n;
+    r->added.taken = 0;
     r->code = sqlite3_step(r->rows);
-    *ret = r;
-    return ERR_OK;
+    return run_events_error(r);
+}
+
+enum err run_events_choose(struct run_events *r, const struct event_choice *choice, int64_t from_us,
+                           int64_t until_us)
+{
+    sqlite3_str *condition = sqlite3_str_new(r->db);
+    const bool searches = add_choice(condition, r, choice);
+    const bool by_index =
+        event_choice_is_all(choice) || (searches && is_short(r->survey, from_us, until_us));
+    return start(r, condition, by_index, from_us, until_us);
+}
+
+enum err run_events_choose_edges(struct run_events *r, const enum event_kind *kinds)
+{
+    sqlite3_str *condition = sqlite3_str_new(r->db);
+    (void)add_kinds(condition, r->survey, kinds, &r->survey->edges);
+    return start(r, condition, false, INT64_MIN, INT64_MAX);
+}
+
+void run_events_stop(struct run_events *r)
+{
+    sqlite3_finalize(r->rows);
+    r->rows = NULL;
+    r->code = SQLITE_DONE;
+}
+
+/* -- Reading. -- */
+
+struct run_events *run_events_new(sqlite3 *db, const struct topology *topology,
+                                  const struct run_survey *survey)
+{
+    struct run_events *r = memory_new(1, sizeof *r);
+    *r = (struct run_events){.db = db, .topology = topology, .survey = survey, .code = SQLITE_DONE};
+    return r;
 }
 
 void run_events_free(struct run_events **events)
@@ -200,7 +247,7 @@ static void read_moment(struct run_events *r)
     do {
         struct event e;
         run_tables_event(r->topology, r->rows, &e);
-        e.at.us = moment_of(r->lives, &e);
+        e.at.us = moment_of(&r->survey->lives, &e);
         if (r->replaced == NULL || !r->replaced(&e)) {
             append(&r->moment, &e);
         }
@@ -249,8 +296,8 @@ enum err run_events_error(const struct run_events *r)
     return database_err(r->code);
 }
 
-void run_events_rewind(struct run_events *r, const struct event *more, size_t more_n,
-                       bool (*replaces_or_null)(const struct event *e))
+void run_events_add(struct run_events *r, const struct event *more, size_t more_n,
+                    bool (*replaces_or_null)(const struct event *e))
 {
     for (size_t i = 0; i < more_n; i++) {
         append(&r->added, &more[i]);
@@ -258,11 +305,5 @@ void run_events_rewind(struct run_events *r, const struct event *more, size_t mo
     sort(&r->added);
     if (replaces_or_null != NULL) {
         r->replaced = replaces_or_null;
-    }
-
-    r->moment.taken = r->moment.n;
-    if (run_events_error(r) == ERR_OK) {
-        sqlite3_reset(r->rows);
-        r->code = sqlite3_step(r->rows);
     }
 }

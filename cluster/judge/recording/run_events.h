@@ -2,27 +2,32 @@
 #ifndef CLUSTER_JUDGE_RECORDING_RUN_EVENTS_H
 #define CLUSTER_JUDGE_RECORDING_RUN_EVENTS_H
 
-#include "cluster/judge/recording/life_clocks.h"
+#include "cluster/judge/recording/event_choice.h"
+#include "cluster/judge/recording/run_survey.h"
 
 #include <sqlite3.h>
 
 struct run_events;
 
-/* Find the lives of all processes, and count the places since `from_us` at which the numbers of
- * their events have a gap. Free the lives with life_clocks_free, also after an error.
- * Errors   ERR_IO, ERR_CORRUPT */
-MUST_CHECK enum err run_events_lives(sqlite3 *db, const struct topology *topology,
-                                     struct life_clocks_clock clock, int64_t from_us,
-                                     struct life_clocks *ret_lives, uint32_t *ret_gaps);
-
 /* Put events in the order in which the judges read them. */
 void run_events_sort(struct event *events, size_t n);
 
-/* All arguments are borrowed. Errors as above. */
-MUST_CHECK enum err run_events_new(sqlite3 *db, const struct topology *topology,
-                                   const struct life_clocks *lives, struct run_events **ret);
+/* All arguments are borrowed. There are no events until some are chosen. */
+struct run_events *run_events_new(sqlite3 *db, const struct topology *topology,
+                                  const struct run_survey *survey);
 /* NULL is fine. */
 void run_events_free(struct run_events **events);
+
+/* Begin again, and let the file skip what is not chosen or not in from_us..until_us. A few other
+ * events may still come.
+ * Errors   ERR_IO, ERR_CORRUPT */
+MUST_CHECK enum err run_events_choose(struct run_events *events, const struct event_choice *choice,
+                                      int64_t from_us, int64_t until_us);
+/* The same for some kinds of events, which end with EVENT_NONE, and the edges of the survey. */
+MUST_CHECK enum err run_events_choose_edges(struct run_events *events,
+                                            const enum event_kind *kinds);
+/* End the query. Two readers of one run file must not have one at the same time. */
+void run_events_stop(struct run_events *events);
 
 /* The next event, valid until it is taken; NULL at the end, or after an error. Events of earlier
  * boots have the time LIFE_CLOCKS_BEFORE, and may come anywhere. */
@@ -31,9 +36,9 @@ void run_events_take(struct run_events *events);
 /* The error that ended the events early, or ERR_OK. */
 MUST_CHECK enum err run_events_error(const struct run_events *events);
 
-/* Begin again, with copies of `more` among the events from now on. They replace the file's events
+/* Have copies of `more` among the events from the next choice on. They replace the file's events
  * for which `replaces` is true, if that is given. */
-void run_events_rewind(struct run_events *events, const struct event *more, size_t more_n,
-                       bool (*replaces_or_null)(const struct event *e));
+void run_events_add(struct run_events *events, const struct event *more, size_t more_n,
+                    bool (*replaces_or_null)(const struct event *e));
 
 #endif

@@ -12,9 +12,19 @@
 
 #define MARK_EVENTS 64 /* between two marks */
 
+/* With the edges of the lives, these give the same inferred faults, outages and claims as
+ * all events do. */
+static const enum event_kind sketched[] = {
+    EVENT_FAULT,         EVENT_HEAL,          EVENT_PROCESS_START, EVENT_PROCESS_STOP,
+    EVENT_SERVICE_START, EVENT_SERVICE_CRASH, EVENT_SERVICE_STOP,  EVENT_LEASE_GOT,
+    EVENT_LOOP_LATE,     EVENT_LINK_UP,       EVENT_LINK_DOWN,     EVENT_CLAIMED,
+    EVENT_CLAIM_ENDED,   EVENT_NONE};
+static const enum event_kind of_writes[] = {EVENT_WRITE_DUE, EVENT_WRITE_ANSWERED, EVENT_NONE};
+
 /* What is needed only while the outline is made. */
 struct outliner {
     struct run_outline *s;
+    bool sketches;
     struct row_times *row_times;
     struct proc_id wall_source; /* the fleet that logged first */
     uint64_t ran;               /* the processes that logged in this boot */
@@ -27,9 +37,36 @@ struct outliner {
 
 /* -- Events. -- */
 
-static void date_power_cuts(struct run_outline *s)
+static enum err choose_all(struct run_outline *s)
 {
+    return run_events_choose(s->events, &(struct event_choice){0}, INT64_MIN, INT64_MAX);
+}
+
+static enum err has_power_cut(struct run_outline *s, bool *ret)
+{
+    static const enum event_kind faults[] = {EVENT_FAULT, EVENT_NONE};
+    TRY(run_events_choose(s->events, &(struct event_choice){.kinds = faults}, INT64_MIN,
+                          INT64_MAX));
+
+    const struct event *e = NULL;
+    while ((e = run_events_peek(s->events)) != NULL && !external_faults_is_power_cut(e)) {
+        run_events_take(s->events);
+    }
+    *ret = e != NULL;
+    return run_events_error(s->events);
+}
+
+/* Any event may be the last sign of life after a power cut, so such a run is read whole. */
+static enum err date_power_cuts(struct run_outline *s)
+{
+    bool some = false;
+    TRY(has_power_cut(s, &some));
+    if (!some) {
+        return ERR_OK;
+    }
+
     struct external_faults_cuts cuts = {0};
+    TRY(choose_all(s));
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
         if (e->at.us > LIFE_CLOCKS_BEFORE) {
             external_faults_cuts_take(&cuts, e);
@@ -37,8 +74,9 @@ static void date_power_cuts(struct run_outline *s)
         run_events_take(s->events);
     }
 
-    run_events_rewind(s->events, cuts.at, cuts.n, external_faults_is_power_cut);
+    run_events_add(s->events, cuts.at, cuts.n, external_faults_is_power_cut);
     free(cuts.at);
+    return run_events_error(s->events);
 }
 
 /* Map the run's clock to the wall clock, from the events of one fleet; from all events if no fleet
@@ -53,6 +91,23 @@ static void note_wall(struct outliner *v, const struct event *e)
     if (!proc_id_some(v->wall_source) || proc_id_eq(e->proc, v->wall_source)) {
         (void)wall_note(wall, e->at.us, e->wall_us);
     }
+}
+
+/* The events of a sketch do not show when the wall clock stepped. */
+static enum err find_wall_steps(struct outliner *v)
+{
+    struct run_outline *s = v->s;
+    const struct event_choice choice = {.proc = v->wall_source};
+    TRY(run_events_choose(s->events, &choice, INT64_MIN, INT64_MAX));
+
+    s->outline.wall.n = 0;
+    for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
+        if (e->at.us > LIFE_CLOCKS_BEFORE) {
+            note_wall(v, e);
+        }
+        run_events_take(s->events);
+    }
+    return run_events_error(s->events);
 }
 
 static bool is_of_outline(const struct event *e)
@@ -94,7 +149,8 @@ static void note_event(struct outliner *v, const struct event *e)
 {
     struct run_outline *s = v->s;
     v->last = *e;
-    if (v->events_n == 0 || is_of_outline(e) || history_is_trimmed(&s->blank, e->at.us)) {
+    if (v->sketches || v->events_n == 0 || is_of_outline(e) ||
+        history_is_trimmed(&s->blank, e->at.us)) {
         add_to_outline(v, e);
         v->last.kind = EVENT_NONE;
     }
@@ -118,16 +174,16 @@ static void add_outside(struct outliner *v, struct external_faults **outside)
             add_to_outline(v, &found[i]);
         }
     }
-    run_events_rewind(s->events, found, n, NULL);
+    run_events_add(s->events, found, n, NULL);
     free(found);
 }
 
 static enum err outline_events(struct outliner *v)
 {
     struct run_outline *s = v->s;
-    struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
-    struct old_writes writes = {0};
+    TRY(v->sketches ? run_events_choose_edges(s->events, sketched) : choose_all(s));
 
+    struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
         row_times_take(v->row_times, e);
         if (e->at.us > LIFE_CLOCKS_BEFORE) {
@@ -136,9 +192,9 @@ static enum err outline_events(struct outliner *v)
         }
         if (e->at.us >= s->from_us) {
             external_faults_take(outside, e);
-            old_writes_take(&writes, e);
         }
-        if (e->at.us >= s->from_us && e->at.us <= s->until_us) {
+        const bool counts = v->sketches ? run_outline_has(s, e) : e->at.us >= s->from_us;
+        if (counts && e->at.us <= s->until_us) {
             note_event(v, e);
         }
         run_events_take(s->events);
@@ -148,7 +204,27 @@ static enum err outline_events(struct outliner *v)
         add_to_outline(v, &v->last);
     }
     add_outside(v, &outside);
-    run_events_rewind(s->events, writes.at, writes.done_n, NULL);
+    return run_events_error(s->events);
+}
+
+static enum err add_old_writes(struct run_outline *s)
+{
+    const struct run_survey_kind *due = &s->survey.kinds[EVENT_WRITE_DUE];
+    if (!due->frequent && due->rows.n == 0) {
+        return ERR_OK;
+    }
+
+    struct old_writes writes = {0};
+    TRY(run_events_choose(s->events, &(struct event_choice){.kinds = of_writes}, s->from_us,
+                          INT64_MAX));
+    for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
+        if (e->at.us >= s->from_us) {
+            old_writes_take(&writes, e);
+        }
+        run_events_take(s->events);
+    }
+
+    run_events_add(s->events, writes.at, writes.done_n, NULL);
     free(writes.at);
     return run_events_error(s->events);
 }
@@ -205,8 +281,7 @@ static void take_row(void *outliner, int64_t id, struct history_row *row)
                                                     .recovery_key = row->recovery_key};
 }
 
-/* The records are judged only if those of every logger that ran were copied. */
-static enum err outline_rows(struct outliner *v, int64_t copied)
+static enum err outline_rows(struct outliner *v)
 {
     struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
@@ -215,7 +290,6 @@ static enum err outline_rows(struct outliner *v, int64_t copied)
         return ERR_OK; /* the ledger reports that */
     }
 
-    s->blank.rows_known = copied >= members_count(v->ran & design_kind(t, PROC_ICM));
     row_times_sort(v->row_times);
     return run_tables_rows(s->db, t, trimmed_records(s->outline.trimmed, recent), NULL, take_row,
                            v);
@@ -269,29 +343,54 @@ static void prepare_outline(struct run_outline *s)
     history_prepare(&l->history);
 }
 
+/* The records are judged only if those of every logger that ran were copied. */
+static bool has_all_rows(const struct outliner *v, struct runfile *r)
+{
+    const uint64_t loggers = v->ran & design_kind(v->s->blank.topology, PROC_ICM);
+    return run_tables_has_rows(v->s->db) &&
+           runfile_meta_number(r, RUNFILE_META_LOGGERS, INT64_MAX) >= members_count(loggers);
+}
+
+static enum err outline_calls(struct outliner *v)
+{
+    struct run_outline *s = v->s;
+    TRY(run_tables_legs(s->db, s->blank.topology, &s->survey.lives, NULL, take_leg, v));
+    s->blank.lines_gone = (uint32_t)min(v->lines_gone, (uint64_t)UINT32_MAX);
+    return outline_rows(v);
+}
+
 static enum err outline_all(struct outliner *v, struct runfile *r)
 {
     struct run_outline *s = v->s;
     const struct topology *t = s->blank.topology;
     TRY(read_meta(s, r));
-    TRY(run_events_lives(s->db, t, s->outline.clocks.here, s->from_us, &s->lives, &s->blank.gaps));
-    TRY(run_events_new(s->db, t, &s->lives, &s->events));
+    TRY(run_survey_make(s->db, t, s->outline.clocks.here, s->from_us, s->until_us, &s->survey));
+    s->blank.gaps = s->survey.gaps;
+    s->events = run_events_new(s->db, t, &s->survey);
 
     if (s->outline.clocks.n > 0) {
-        date_power_cuts(s);
+        TRY(date_power_cuts(s));
     }
     TRY(outline_events(v));
+    if (v->sketches && s->survey.stepped[v->wall_source.v]) {
+        TRY(find_wall_steps(v));
+    }
+    TRY(add_old_writes(s));
 
-    TRY(run_tables_legs(s->db, t, &s->lives, NULL, take_leg, v));
-    s->blank.lines_gone = (uint32_t)min(v->lines_gone, (uint64_t)UINT32_MAX);
-    TRY(outline_rows(v, runfile_meta_number(r, RUNFILE_META_LOGGERS, INT64_MAX)));
+    s->blank.rows_known = has_all_rows(v, r);
+    if (v->sketches) {
+        run_events_stop(s->events);
+    } else {
+        TRY(outline_calls(v));
+        TRY(choose_all(s));
+    }
 
     prepare_outline(s);
     return ERR_OK;
 }
 
-enum err run_outline_new(struct runfile *runfile, const struct topology *topology,
-                         struct run_outline **ret)
+static enum err make(struct runfile *runfile, const struct topology *topology, bool sketches,
+                     struct run_outline **ret)
 {
     sqlite3 *db = runfile_db(runfile);
     TRY(database_err(sqlite3_exec(db, "SAVEPOINT outline", NULL, NULL, NULL)));
@@ -300,7 +399,7 @@ enum err run_outline_new(struct runfile *runfile, const struct topology *topolog
     s->db = db;
     s->blank.topology = topology;
 
-    struct outliner v = {.s = s, .row_times = row_times_new(s)};
+    struct outliner v = {.s = s, .sketches = sketches, .row_times = row_times_new(s)};
     const enum err err = outline_all(&v, runfile);
     row_times_free(&v.row_times);
     if (err != ERR_OK) {
@@ -309,6 +408,18 @@ enum err run_outline_new(struct runfile *runfile, const struct topology *topolog
 
     *ret = s;
     return err;
+}
+
+enum err run_outline_new(struct runfile *runfile, const struct topology *topology,
+                         struct run_outline **ret)
+{
+    return make(runfile, topology, false, ret);
+}
+
+enum err run_outline_sketch(struct runfile *runfile, const struct topology *topology,
+                            struct run_outline **ret)
+{
+    return make(runfile, topology, true, ret);
 }
 
 void run_outline_free(struct run_outline **whole)
@@ -320,7 +431,7 @@ void run_outline_free(struct run_outline **whole)
 
     run_events_free(&s->events);
     sqlite3_exec(s->db, "RELEASE outline", NULL, NULL, NULL);
-    life_clocks_free(&s->lives);
+    run_survey_deinit(&s->survey);
     load_free(&s->outline);
     free(s->legs);
     free(s->rows);
@@ -335,6 +446,31 @@ void run_outline_hand_over(struct run_outline *s, struct load *piece)
     piece->clocks = s->outline.clocks;
     piece->trimmed = s->outline.trimmed;
     s->outline.trimmed = NULL;
+}
+
+/* An inferred fault is dated back from its effect, perhaps to before the start of the run. */
+bool run_outline_has(const struct run_outline *s, const struct event *e)
+{
+    return e->at.us >= s->from_us || (event_is_fault(e) && event_fault_is_outside(e));
+}
+
+enum err run_outline_each(struct run_outline *s, const struct event_choice *choice, int64_t from_us,
+                          int64_t until_us, run_outline_take *take, void *context)
+{
+    until_us = min(until_us, s->until_us);
+    TRY(run_events_choose(s->events, choice, from_us, until_us));
+
+    const struct event *e = NULL;
+    while ((e = run_events_peek(s->events)) != NULL && e->at.us <= until_us) {
+        if (e->at.us >= from_us && run_outline_has(s, e) && event_choice_has(choice, e)) {
+            take(context, e);
+        }
+        run_events_take(s->events);
+    }
+
+    const enum err err = run_events_error(s->events);
+    run_events_stop(s->events);
+    return err;
 }
 
 size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us)

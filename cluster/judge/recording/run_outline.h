@@ -21,7 +21,7 @@ struct run_outline_row {
 struct run_outline {
     sqlite3 *db;
     int64_t from_us, until_us; /* the limits of the run; INT64_MAX: it ends with its events */
-    struct life_clocks lives;
+    struct run_survey survey;
     struct run_events *events; /* those that no piece has loaded yet, with the inferred faults */
     struct history blank;      /* what the histories of all pieces have in common */
     /* The whole run without legs and rows, and with only the events that give its span, its
@@ -37,10 +37,24 @@ struct run_outline {
  * the file is not seen. Errors: ERR_IO, ERR_CORRUPT, ERR_VERSION. */
 MUST_CHECK enum err run_outline_new(struct runfile *runfile, const struct topology *topology,
                                     struct run_outline **ret);
+/* A sketch is an outline for looking at a run instead of judging it. It reads only the events that
+ * give the run's span, clocks, outages and claims, and the first and last of each life. It lacks
+ * legs, rows and marks, so it cannot plan or load a piece. */
+MUST_CHECK enum err run_outline_sketch(struct runfile *runfile, const struct topology *topology,
+                                       struct run_outline **ret);
 /* NULL is fine. */
 void run_outline_free(struct run_outline **s);
 /* Give a piece the clocks and the trim of the run, so that it can outlive the outline. */
 void run_outline_hand_over(struct run_outline *s, struct load *piece);
+
+/* Whether a load of the whole run has this event, unless it is later than `until_us`. */
+bool run_outline_has(const struct run_outline *s, const struct event *e);
+/* Give `take` the chosen events of from_us..until_us, as a load of the whole run has them.
+ * Errors   ERR_IO, ERR_CORRUPT */
+typedef void run_outline_take(void *context, const struct event *e);
+MUST_CHECK enum err run_outline_each(struct run_outline *s, const struct event_choice *choice,
+                                     int64_t from_us, int64_t until_us, run_outline_take *take,
+                                     void *context);
 
 /* A little more than the number of events in from_us..until_us. */
 size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us);

@@ -156,6 +156,24 @@ enum err run_tables_legs(sqlite3 *db, const struct topology *t, const struct lif
     return database_err(code);
 }
 
+enum err run_tables_leg_calls(sqlite3 *db, run_tables_take_call *take, void *context)
+{
+    sqlite3_stmt *s = NULL;
+    TRY(run_tables_prepare(db, "SELECT call, moved_from, id FROM leg", &s));
+
+    int code = SQLITE_ROW;
+    while ((code = sqlite3_step(s)) == SQLITE_ROW) {
+        for (int column = 0; column < 2; column++) {
+            const struct call_id call = {strtoull(run_tables_text(s, column), NULL, 16)};
+            if (call_id_some(call)) {
+                take(context, id_of(s), call);
+            }
+        }
+    }
+    sqlite3_finalize(s);
+    return database_err(code);
+}
+
 /* -- Call records. Columns are found by name, because a database may lack some. -- */
 
 #define ROW_COLUMNS(X)       \

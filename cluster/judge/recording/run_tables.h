@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 
 typedef void run_tables_take_leg(void *context, int64_t id, struct history_leg *leg);
+typedef void run_tables_take_call(void *context, int64_t id, struct call_id call);
 typedef void run_tables_take_row(void *context, int64_t id, struct history_row *row);
 
 /* Errors   ERR_CORRUPT  a table or a column is missing, so this is no run file
@@ -24,6 +25,8 @@ MUST_CHECK enum err run_tables_legs(sqlite3 *db, const struct topology *topology
                                     const struct life_clocks *lives,
                                     const struct sorted_keys *ids_or_null,
                                     run_tables_take_leg *take, void *context);
+/* Give `take` the id of each leg with its call, and again with the call that it was moved from. */
+MUST_CHECK enum err run_tables_leg_calls(sqlite3 *db, run_tables_take_call *take, void *context);
 
 /* Whether any logger's call records were copied. */
 bool run_tables_has_rows(sqlite3 *db);

@@ -208,7 +208,9 @@ static enum err open_read_only(struct runfile *r, const char *path, const char *
     snprintf(name + n, sizeof name - n, "%s", or_empty(parameters));
 
     sqlite3_close(r->db);
-    TRY(database_err(sqlite3_open_v2(name, &r->db, SQLITE_OPEN_READONLY | SQLITE_OPEN_URI, NULL)));
+    /* One thread reads, and a lock for each column would take a tenth of its time. */
+    const int flags = SQLITE_OPEN_READONLY | SQLITE_OPEN_URI | SQLITE_OPEN_NOMUTEX;
+    TRY(database_err(sqlite3_open_v2(name, &r->db, flags, NULL)));
     sqlite3_busy_timeout(r->db, 5000);
     if (parameters != NULL) {
         TRY(run_sql(r->db, "PRAGMA locking_mode = EXCLUSIVE"));

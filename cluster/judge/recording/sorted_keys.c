@@ -21,6 +21,17 @@ void sorted_keys_sort(struct sorted_keys *list)
     }
 }
 
+void sorted_keys_drop_repeats(struct sorted_keys *sorted)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < sorted->n; i++) {
+        if (kept == 0 || sorted->at[i] != sorted->at[kept - 1]) {
+            sorted->at[kept++] = sorted->at[i];
+        }
+    }
+    sorted->n = kept;
+}
+
 size_t sorted_keys_until(const struct sorted_keys *sorted, int64_t number)
 {
     size_t low = 0;

@@ -14,6 +14,7 @@ struct sorted_keys {
 
 void sorted_keys_add(struct sorted_keys *list, int64_t number);
 void sorted_keys_sort(struct sorted_keys *list);
+void sorted_keys_drop_repeats(struct sorted_keys *sorted);
 /* How many of the numbers are at most `number`. */
 size_t sorted_keys_until(const struct sorted_keys *sorted, int64_t number);
 bool sorted_keys_have(const struct sorted_keys *sorted, int64_t number);

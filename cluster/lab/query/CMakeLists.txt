@@ -3,6 +3,7 @@ rehome_library(query
         browse.c
         event_text.c
         cluster_view.c
+        cluster_view_events.c
         cluster_view_outage.c
         raft_log.c
         raft_show.c

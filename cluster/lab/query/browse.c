@@ -233,7 +233,7 @@ static void go_in(struct browse *b)
 
     if (in == BROWSE_CALL) {
         story_free(&b->story);
-        b->story = cluster_view_story(b->s, (struct call_id){b->subject});
+        cluster_view_stories(b->s, &(struct call_id){b->subject}, 1, &b->story);
     }
     go(b, in);
 }

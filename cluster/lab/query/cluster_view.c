@@ -9,14 +9,13 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/nearest.h"
-#include "node/runtime/spine.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #define SURVEY_WAIT_MS 1000
 
-static int open_run(const struct options *o, struct view *ret)
+static int open_run(const struct options *o, bool replays, struct view *ret)
 {
     int64_t at_us = 0;
     TRY(recorded_run_open(o->run, &ret->past));
@@ -24,7 +23,14 @@ static int open_run(const struct options *o, struct view *ret)
 
     ret->cluster.topology = ret->past->topology;
     snprintf(ret->cluster.name, sizeof ret->cluster.name, "%s", ret->past->topology.name);
-    replay_to(ret->past->replay, at_us, &ret->cluster_status);
+    if (replays) {
+        return recorded_run_replay(ret->past, at_us, &ret->cluster_status);
+    }
+
+    ret->cluster_status =
+        (struct cluster_status){.recorded = true,
+                                .at_us = at_us,
+                                .wall_us = at_us + wall_offset(&ret->past->outline->wall, at_us)};
     return OUTCOME_DONE;
 }
 
@@ -57,11 +63,16 @@ static int ask(struct view *s, enum cluster_view_need need)
     return OUTCOME_DONE;
 }
 
+static bool needs_status(const struct options_spec *spec, enum cluster_view_need need)
+{
+    return need > CLUSTER_VIEW_FILES && (spec->files_suffice == NULL || !spec->files_suffice());
+}
+
 int cluster_view_open(const struct options_spec *spec, const struct options *o,
                       enum cluster_view_need need, struct view *ret)
 {
     if (o->run != NULL) {
-        return open_run(o, ret);
+        return open_run(o, needs_status(spec, need), ret);
     }
 
     if (o->at != NULL) {
@@ -76,7 +87,7 @@ int cluster_view_open(const struct options_spec *spec, const struct options *o,
     if (spec->fits != NULL) {
         TRY(spec->fits(o, &ret->cluster));
     }
-    if (need > CLUSTER_VIEW_FILES && (spec->files_suffice == NULL || !spec->files_suffice())) {
+    if (needs_status(spec, need)) {
         TRY(ask(ret, need));
     }
     return OUTCOME_DONE;
@@ -206,7 +217,7 @@ void cluster_view_faults(const struct view *s, struct faults *ret)
         return;
     }
 
-    const struct history *h = &s->past->load.history;
+    const struct history *h = &s->past->outline->history;
     *ret = (struct faults){0};
     for (uint32_t i = 0; i < h->outages_all_n; i++) {
         const struct history_outage *o = &h->outages[i];
@@ -216,7 +227,7 @@ void cluster_view_faults(const struct view *s, struct faults *ret)
             struct fault f = {.kind = o->fault,
                               .service = o->service,
                               .at_us = o->from,
-                              .wall_us = o->from + wall_offset(&s->past->load.wall, o->from)};
+                              .wall_us = o->from + wall_offset(&s->past->outline->wall, o->from)};
             snprintf(f.target, sizeof f.target, "%s", topology_name(&s->past->topology, o->proc));
             name_entry(o, &f);
             (void)faults_add(ret, &f);
@@ -240,38 +251,11 @@ const char *cluster_view_controller_duty(const struct cluster_status_proc *side)
     }
 }
 
-/* Without `lines`, the events of a recorded run are not formatted, which is most of the work. */
-static void read_events(const struct view *s, bool lines, tail_event *each, void *context)
-{
-    if (s->past == NULL) {
-        struct tail *tail = tail_new(&s->cluster, 0);
-        tail_read(tail, each, context);
-        tail_free(&tail);
-        return;
-    }
-
-    const struct history *h = &s->past->load.history;
-    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= s->cluster_status.at_us; i++) {
-        char line[SPINE_LINE_MAX];
-        size_t n = lines ? spine_format(&s->cluster.topology, &h->events[i], line) : 0;
-        if (n > 0 && line[n - 1] == '\n') {
-            n--;
-        }
-        line[n] = '\0';
-        each(context, &h->events[i], line);
-    }
-}
-
-void cluster_view_events(const struct view *s, tail_event *each, void *context)
-{
-    read_events(s, true, each, context);
-}
-
 const char *cluster_view_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
 {
     char stamp[TICK_STAMP_LEN];
     int64_t wall_us = s->past != NULL
-                          ? at_us + wall_offset(&s->past->load.wall, at_us)
+                          ? at_us + wall_offset(&s->past->outline->wall, at_us)
                           : s->cluster_status.wall_us - (s->cluster_status.at_us - at_us);
     snprintf(ret, size, "%s", at_us == 0 ? "-" : tick_stamp(wall_us, stamp));
     return ret;
@@ -330,26 +314,4 @@ struct device_id cluster_view_find_device(const struct topology *t, const char *
         }
     }
     exit(outcome_no_such("device", &near));
-}
-
-static void link_event(void *context, const struct event *e, const char *line)
-{
-    (void)line;
-    story_link(context, e);
-}
-
-static void take_event(void *context, const struct event *e, const char *line)
-{
-    (void)line;
-    story_take(context, e);
-}
-
-struct story *cluster_view_story(const struct view *s, struct call_id call)
-{
-    struct story *story = story_new(&s->cluster.topology, call);
-    if (call_id_some(call)) {
-        read_events(s, false, link_event, story);
-        read_events(s, false, take_event, story);
-    }
-    return story;
 }

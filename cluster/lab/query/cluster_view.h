@@ -6,6 +6,7 @@
 #ifndef CLUSTER_LAB_QUERY_CLUSTER_VIEW_H
 #define CLUSTER_LAB_QUERY_CLUSTER_VIEW_H
 
+#include "cluster/judge/recording/event_choice.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/host/workdir.h"
 #include "cluster/lab/operator/operator.h"
@@ -29,8 +30,9 @@ enum cluster_view_need {
     CLUSTER_VIEW_ALIVE  /* at least one process must reply */
 };
 
-/* Open the cluster that the options select, or the recorded run at the moment of --at. Prints any
- * error. *ret must be zeroed before, and must be closed even on failure. */
+/* Open the cluster that the options select, or the recorded run at the moment of --at. If its files
+ * suffice, the status of a run has only the two times. Prints any error. *ret must be zeroed
+ * before, and must be closed even on failure. */
 MUST_CHECK int cluster_view_open(const struct options_spec *spec, const struct options *o,
                                  enum cluster_view_need need, struct view *ret);
 void cluster_view_close(struct view *s);
@@ -59,10 +61,20 @@ struct msg_op_call *cluster_view_calls(struct view *s, uint32_t *ret_n);
 struct msg_op_agent *cluster_view_agents(struct view *s, uint32_t *ret_n);
 /* The active faults; the caller frees them with faults_free. */
 void cluster_view_faults(const struct view *s, struct faults *ret);
-/* Call `each` for every event until now, or until the moment of a recorded run. */
-void cluster_view_events(const struct view *s, tail_event *each, void *context);
-/* The events of one call; the caller frees the story. */
-struct story *cluster_view_story(const struct view *s, struct call_id call);
+
+struct cluster_view_query {
+    struct event_choice choice;
+    bool lines;    /* false: the line of an event may be empty, which saves most of the work */
+    uint64_t last; /* the caller needs only the last so many; 0: all */
+};
+
+/* Call `each` for the chosen events until now, or until the moment of a recorded run. If that
+ * cannot be read, the command ends. */
+void cluster_view_events(const struct view *s, const struct cluster_view_query *query,
+                         tail_event *each, void *context);
+/* The events of each of the calls; the caller frees the stories. */
+void cluster_view_stories(const struct view *s, const struct call_id *calls, size_t n,
+                          struct story **ret_stories);
 
 /* A time on the clock of the cluster as RFC 3339; "-" for 0. */
 const char *cluster_view_stamp(const struct view *s, int64_t at_us, char *ret, size_t size);

@@ -44,7 +44,8 @@ static const char *text_of(const json_t *line, const char *key)
 void raft_trace_show(const struct view *s, struct proc_id node, uint32_t tail, bool json)
 {
     struct trace trace = {.topology = &s->cluster.topology, .node = node, .lines = json_array()};
-    cluster_view_events(s, each_event, &trace);
+    const struct cluster_view_query query = {.choice.kinds = raft_words_kinds, .lines = json};
+    cluster_view_events(s, &query, each_event, &trace);
 
     const size_t n = json_array_size(trace.lines);
     const size_t first = n > tail ? n - tail : 0;

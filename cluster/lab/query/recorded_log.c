@@ -8,7 +8,6 @@
 #include <stdlib.h>
 
 struct reader {
-    struct proc_id node;
     struct msg_op_log *marks;
     struct msg_op_log_row *traced; /* by index, with gaps */
     size_t n, room;
@@ -56,9 +55,6 @@ static void take_event(void *reader, const struct event *e, const char *line)
 {
     struct reader *r = reader;
     (void)line;
-    if (!proc_id_eq(e->proc, r->node)) {
-        return;
-    }
 
     if (e->kind == EVENT_RAFT_ENTRY && event_raft_entry_index(e) >= 0) {
         take_entry(r, e);
@@ -77,9 +73,12 @@ bool recorded_log_read(const struct view *s, struct proc_id node, uint32_t tail,
                        struct msg_op_log_row **ret_rows, uint32_t *ret_n,
                        struct msg_op_log *ret_marks)
 {
-    struct reader r = {.node = node, .marks = ret_marks};
+    static const enum event_kind kinds[] = {EVENT_RAFT_ENTRY, EVENT_RAFT_TRUNCATED, EVENT_RAFT_LOG,
+                                            EVENT_RAFT_SNAPSHOT, EVENT_NONE};
+    const struct cluster_view_query query = {.choice = {.kinds = kinds, .proc = node}};
+    struct reader r = {.marks = ret_marks};
     ret_marks->first = 1;
-    cluster_view_events(s, take_event, &r);
+    cluster_view_events(s, &query, take_event, &r);
 
     const uint64_t last = r.n > 0 ? r.traced[r.n - 1].index : ret_marks->first - 1;
     const uint64_t length = last >= ret_marks->first ? last - ret_marks->first + 1 : 0;

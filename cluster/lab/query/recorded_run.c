@@ -1,6 +1,8 @@
 #include "cluster/lab/query/recorded_run.h"
 
 #include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/recording/piece_plan.h"
 #include "cluster/judge/recording/run_figures.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/run_time.h"
@@ -19,6 +21,11 @@
 
 #define LATEST   "latest"
 #define TOPOLOGY "topology.yaml"
+
+#define BATCH_EVENTS 16384
+/* A real node logs the changes of one entry one after the other, so a moment may fall among them.
+ * The rest follows within this time. */
+#define ENTRY_US 1000000
 
 static int no_such_run(const struct workdir *h, const char *word)
 {
@@ -129,19 +136,24 @@ static int read_topology(struct recorded_run *p)
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
-static int read_run(struct recorded_run *p)
+static int outcome_of_reading(const struct recorded_run *p, enum err err)
 {
-    enum err err = load_run(p->file, &p->topology, &p->load);
     if (err != ERR_OK) {
         return outcome_error(outcome_of_file(err), NULL, "%s: %s", p->path, err_text(err));
     }
+    return OUTCOME_DONE;
+}
 
-    const struct history *h = &p->load.history;
+static int read_run(struct recorded_run *p)
+{
+    TRY(outcome_of_reading(p, run_outline_sketch(p->file, &p->topology, &p->sketch)));
+    p->outline = &p->sketch->outline;
+
+    const struct history *h = &p->outline->history;
     if (h->events_n == 0) {
         return outcome_error(OUTCOME_DATA, NULL, "%s holds no events", p->path);
     }
 
-    replay_new(h, &p->load.wall, &p->replay);
     p->begin_us = h->begin_us;
     p->last_us = h->end_us;
     p->end_us = outages_run_end_us(h);
@@ -185,7 +197,8 @@ void recorded_run_close(struct recorded_run **past)
     }
 
     replay_free(&p->replay);
-    load_free(&p->load);
+    load_free(&p->whole);
+    run_outline_free(&p->sketch);
     runfile_free(&p->file);
     topology_deinit(&p->topology);
     free(p);
@@ -218,7 +231,7 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
                                [RUN_TIME_END] = p->end_us,
                                [RUN_TIME_WALL] = 0};
     int64_t at_us = origins[m.origin] +
-                    (m.origin == RUN_TIME_WALL ? wall_to_monotonic(&p->load.wall, m.us) : m.us);
+                    (m.origin == RUN_TIME_WALL ? wall_to_monotonic(&p->outline->wall, m.us) : m.us);
 
     /* Times are printed in whole milliseconds, so a copied one may lie just before the start. */
     if (at_us < p->begin_us && at_us > p->begin_us - 1000) {
@@ -234,11 +247,53 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
     return OUTCOME_DONE;
 }
 
-void recorded_run_cut(struct recorded_run *p, int64_t at_us)
+int recorded_run_events(const struct recorded_run *p, const struct event_choice *choice,
+                        int64_t from_us, int64_t until_us, run_outline_take *take, void *context)
 {
-    replay_free(&p->replay);
-    p->fault = NULL;
-    load_cut(&p->load, at_us);
+    return outcome_of_reading(
+        p, run_outline_each(p->sketch, choice, from_us, until_us, take, context));
+}
+
+int recorded_run_choose(const struct recorded_run *p, const struct event_choice *choice,
+                        struct load *ret_load)
+{
+    return outcome_of_reading(p, load_chosen(p->sketch, choice, ret_load));
+}
+
+static void take_batch(void *replay, const struct history *batch)
+{
+    replay_take(replay, batch);
+}
+
+static void foresee(void *replay, const struct event *e)
+{
+    replay_foresee(replay, e);
+}
+
+int recorded_run_replay(struct recorded_run *p, int64_t at_us, struct cluster_status *ret_status)
+{
+    static const enum event_kind changes[] = {EVENT_OWNER_CHANGED, EVENT_NONE};
+    replay_new(&p->outline->history, &p->outline->wall, &p->replay);
+
+    TRY(outcome_of_reading(p, load_batches(p->sketch, at_us, BATCH_EVENTS, take_batch, p->replay)));
+    TRY(recorded_run_events(p, &(struct event_choice){.kinds = changes}, at_us + 1,
+                            at_us + ENTRY_US, foresee, p->replay));
+
+    replay_show(p->replay, at_us, ret_status);
+    return OUTCOME_DONE;
+}
+
+int recorded_run_load(struct recorded_run *p)
+{
+    TRY(outcome_of_reading(p, load_run(p->file, &p->topology, &p->whole)));
+    replay_new(&p->whole.history, &p->whole.wall, &p->replay);
+    return OUTCOME_DONE;
+}
+
+int recorded_run_ledger(const struct recorded_run *p, int64_t at_us, json_t **ret_ledger)
+{
+    return outcome_of_reading(
+        p, judged_ledger(p->file, &p->topology, at_us, PIECE_PLAN_USUAL, ret_ledger));
 }
 
 int recorded_run_folder(const char *word_or_null, char *ret_folder, size_t size)

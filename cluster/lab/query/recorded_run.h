@@ -1,10 +1,11 @@
-/* recorded_run: opens a recorded run read-only. It needs only the run file. */
+/* recorded_run: opens a recorded run read-only. It needs only the run file, and reads of it
+ * only what is asked for. */
 #ifndef CLUSTER_LAB_QUERY_RECORDED_RUN_H
 #define CLUSTER_LAB_QUERY_RECORDED_RUN_H
 
-#include "cluster/judge/recording/load.h"
 #include "cluster/judge/recording/replay/replay.h"
 #include "cluster/judge/recording/run_figures.h"
+#include "cluster/judge/recording/run_outline.h"
 #include "cluster/lab/host/workdir.h"
 
 struct recorded_run {
@@ -12,8 +13,10 @@ struct recorded_run {
     char name[WORKDIR_PATH_MAX]; /* of its folder */
     struct topology topology;
     struct runfile *file;
-    struct load load;
-    struct replay *replay;
+    struct run_outline *sketch;
+    const struct load *outline;        /* of the sketch: the outages and the wall clock */
+    struct load whole;                 /* empty until recorded_run_load */
+    struct replay *replay;             /* NULL until recorded_run_replay or recorded_run_load */
     int64_t begin_us, end_us, last_us; /* end: see outages_run_end_us; last: end of the recording */
     const struct history_outage *fault; /* the first one; NULL: none */
 };
@@ -34,8 +37,23 @@ void recorded_run_close(struct recorded_run **past);
 /* Parse a moment of the run; NULL: the end. OUTCOME_USAGE if it is invalid or outside the run. */
 MUST_CHECK int recorded_run_moment(const struct recorded_run *past, const char *at_or_null,
                                    int64_t *ret_at_us);
-/* Discard everything after a moment. The history then holds only the facts known by then, and there
- * is no replay. */
-void recorded_run_cut(struct recorded_run *past, int64_t at_us);
+
+/* The following functions print their errors: OUTCOME_DATA, OUTCOME_IO. */
+
+/* Give `take` the chosen events of from_us..until_us. */
+MUST_CHECK int recorded_run_events(const struct recorded_run *past,
+                                   const struct event_choice *choice, int64_t from_us,
+                                   int64_t until_us, run_outline_take *take, void *context);
+/* The chosen events and all legs (load_chosen). */
+MUST_CHECK int recorded_run_choose(const struct recorded_run *past,
+                                   const struct event_choice *choice, struct load *ret_load);
+/* Replay the run until one moment, with only a batch of its events in memory. Call it once. */
+MUST_CHECK int recorded_run_replay(struct recorded_run *past, int64_t at_us,
+                                   struct cluster_status *ret_status);
+/* Instead of that: load all of the run into `whole`, so that replay_to can go to any moment. */
+MUST_CHECK int recorded_run_load(struct recorded_run *past);
+/* The ledger at a moment (judged_ledger). */
+MUST_CHECK int recorded_run_ledger(const struct recorded_run *past, int64_t at_us,
+                                   json_t **ret_ledger);
 
 #endif

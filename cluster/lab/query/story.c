@@ -83,6 +83,16 @@ struct story_part *story_need_part(struct story *s, struct device_id device)
     return part;
 }
 
+/* What of_cluster, of_device, is_sip and node_deaths_is_echo look for. */
+const enum event_kind story_context_kinds[] = {
+    EVENT_FAULT,         EVENT_HEAL,          EVENT_NODE_DOWN,
+    EVENT_SERVICE_CRASH, EVENT_PROVIDER_DOWN, EVENT_PROVIDER_UP,
+    EVENT_PG_ACTIVE,     EVENT_PG_STANDBY,    EVENT_REGISTER_ACKED,
+    EVENT_REGISTERED,    EVENT_DEVICE_LOST,   EVENT_AGENT_STATE,
+    EVENT_DESKTOP_STATE, EVENT_AGENT_AFTER,   EVENT_AGENT_LOGOUT,
+    EVENT_FALLBACK,      EVENT_SIP_RECEIVED,  EVENT_SIP_SENT,
+    EVENT_RAFT_SERVING,  EVENT_PROCESS_START, EVENT_NONE};
+
 static bool of_cluster(const struct story *s, const struct event *e)
 {
     /* No call depends on the recorder, which a busy machine may hold up. */
@@ -179,48 +189,6 @@ static void insert_invite(struct story *s, size_t at, const struct event *begin)
     }
 }
 
-void story_take(struct story *s, const struct event *e)
-{
-    follow_links(s);
-    if (node_deaths_is_echo(&s->deaths, e)) {
-        return;
-    }
-
-    if (is_sip(e) && !call_id_some(e->call) && strstr(e->text, "INVITE") != NULL) {
-        s->unnamed[s->unnamed_n++ % STORY_UNNAMED_MAX] = *e;
-    }
-
-    bool ours = call_id_some(e->call) && story_has(s, e->call);
-    if (ours && (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_ROUTED)) {
-        story_need_part(s, e->device);
-    }
-
-    bool near = s->events_n > 0 &&
-                (of_cluster(s, e) || (story_part_of(s, e->device) != NULL && of_device(s, e)));
-    if (!ours && !near) {
-        return;
-    }
-
-    const size_t at = place_for(s, e);
-    insert(s, at, e);
-    if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED) {
-        insert_invite(s, at, e);
-    }
-}
-
-void story_row(struct story *s, int64_t recovery_key, const char *text)
-{
-    s->rows = memory_grow(s->rows, s->rows_n, &s->rows_cap, sizeof s->rows[0]);
-    struct story_row_text *row = &s->rows[s->rows_n++];
-    *row = (struct story_row_text){.recovery_key = recovery_key};
-    snprintf(row->text, sizeof row->text, "%s", text);
-}
-
-bool story_known(const struct story *s)
-{
-    return s->events_n > 0 || s->rows_n > 0;
-}
-
 /* How many of the events to print. The story ends when its calls are over and the devices that
  * lost their CallManager meanwhile have registered again. */
 static size_t last_of(struct story *s)
@@ -229,6 +197,13 @@ static size_t last_of(struct story *s)
     for (size_t i = 0; i < s->events_n; i++) {
         if (call_id_some(s->events[i].call) && story_has(s, s->events[i].call)) {
             over = i + 1;
+        }
+    }
+
+    for (size_t i = 0; i < s->events_n; i++) {
+        struct story_part *part = story_part_of(s, s->events[i].device);
+        if (part != NULL) {
+            *part = (struct story_part){.device = part->device};
         }
     }
 
@@ -255,6 +230,89 @@ static size_t last_of(struct story *s)
         }
     }
     return last;
+}
+
+/* Whether a later registration would make the story longer; see last_of. */
+static bool awaits_device(struct story *s)
+{
+    (void)last_of(s);
+    for (size_t i = 0; i < s->events_n; i++) {
+        struct device_info info;
+        const struct story_part *part = story_part_of(s, s->events[i].device);
+        if (part != NULL &&
+            (part->lost || (part->legs > 0 &&
+                            topology_device_place(s->topology, part->device, &info) && info.sip))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct call_id *story_calls(struct story *s, size_t *ret_n)
+{
+    follow_links(s);
+    *ret_n = s->calls_n;
+    return s->calls;
+}
+
+void story_expect(struct story *s, const struct event *e)
+{
+    s->announced = true;
+    s->expected += story_has(s, e->call);
+}
+
+bool story_is_told(const struct story *s)
+{
+    /* A story begins with an event of its calls. */
+    return s->told || (s->expected == 0 && s->events_n == 0);
+}
+
+void story_take(struct story *s, const struct event *e)
+{
+    follow_links(s);
+    if (s->told || node_deaths_is_echo(&s->deaths, e)) {
+        return;
+    }
+
+    if (is_sip(e) && !call_id_some(e->call) && strstr(e->text, "INVITE") != NULL) {
+        s->unnamed[s->unnamed_n++ % STORY_UNNAMED_MAX] = *e;
+    }
+
+    bool ours = call_id_some(e->call) && story_has(s, e->call);
+    if (ours && (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_ROUTED)) {
+        story_need_part(s, e->device);
+    }
+
+    bool near = s->events_n > 0 &&
+                (of_cluster(s, e) || (story_part_of(s, e->device) != NULL && of_device(s, e)));
+    if (!ours && !near) {
+        return;
+    }
+
+    const size_t at = place_for(s, e);
+    insert(s, at, e);
+    if (e->kind == EVENT_CALL_BEGIN && event_call_begin_how(e) == CALL_DIALLED) {
+        insert_invite(s, at, e);
+    }
+
+    if (s->announced) {
+        s->expected -= ours;
+        const bool may_end = ours || e->kind == EVENT_REGISTERED || e->kind == EVENT_REGISTER_ACKED;
+        s->told = may_end && s->expected == 0 && !awaits_device(s);
+    }
+}
+
+void story_row(struct story *s, int64_t recovery_key, const char *text)
+{
+    s->rows = memory_grow(s->rows, s->rows_n, &s->rows_cap, sizeof s->rows[0]);
+    struct story_row_text *row = &s->rows[s->rows_n++];
+    *row = (struct story_row_text){.recovery_key = recovery_key};
+    snprintf(row->text, sizeof row->text, "%s", text);
+}
+
+bool story_known(const struct story *s)
+{
+    return s->events_n > 0 || s->rows_n > 0;
 }
 
 void story_sentences(struct story *s, story_each *each, void *context)

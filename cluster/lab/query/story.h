@@ -22,6 +22,13 @@ void story_free(struct story **s);
 /* Pass every event to story_link, in the order of time; then every event to story_take. */
 void story_link(struct story *s, const struct event *e);
 void story_take(struct story *s, const struct event *e);
+/* To read less, pass only the events of call_state to story_link. Then pass those of story_calls to
+ * story_expect, and those and the events of story_context_kinds to story_take, until the story is
+ * told. The list of kinds ends with EVENT_NONE. */
+extern const enum event_kind story_context_kinds[];
+const struct call_id *story_calls(struct story *s, size_t *ret_n);
+void story_expect(struct story *s, const struct event *e);
+bool story_is_told(const struct story *s);
 /* Whether a call belongs to the story, once its events were taken. */
 bool story_has(const struct story *s, struct call_id call);
 /* Add one of the logger's records, with its summary: "2 s (talk 2)". */

@@ -38,6 +38,9 @@ struct story {
     size_t rows_n, rows_cap;
     struct story_part *parts; /* by device; `device` is none if it has no part yet */
     uint32_t devices_n;
+    size_t expected; /* the events of its calls that are announced, and not taken yet */
+    bool announced;  /* story_expect was called */
+    bool told;       /* no later event can get a sentence */
     struct node_deaths deaths;
     /* The latest messages of INVITEs that had no call id yet: a ring, and how many it has seen. */
     struct event unnamed[STORY_UNNAMED_MAX];

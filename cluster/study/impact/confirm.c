@@ -188,7 +188,8 @@ static void measure(struct confirm *c)
     outcome_need(recorded_run_open(
         json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
 
-    loss_cost_find(&past->load.history, &live.play, &c->row->loss, &(struct baseline){0},
+    outcome_need(recorded_run_load(past));
+    loss_cost_find(&past->whole.history, &live.play, &c->row->loss, &(struct baseline){0},
                    &c->measured);
 
     /* Real processes cannot play the same calls twice, so the model's baseline stands in. */

@@ -202,6 +202,25 @@ enum err playback_read(struct playback *t, int64_t end_us)
     return err;
 }
 
+enum err playback_skim(struct playback *t)
+{
+    /* A start ends the fault that was inferred for the end of the life before. */
+    static const char sql[] =
+        "SELECT " EVENT_COLUMN_NAMES ", id FROM event NOT INDEXED" EVENT_OR_OLDER
+        " WHERE (kind = 'fault' OR kind = 'heal' OR kind = 'process_start')"
+        " AND id > ?1 AND id <= ?2 AND at_us > ?3 AND at_us <= ?4 ORDER BY at_us, id";
+    if (t->head.at_us >= t->end_us) {
+        return ERR_OK;
+    }
+
+    struct move move = {.cursor = &t->head, .playback = t, .events_max = UINT64_MAX};
+    TRY(run(t,
+            &(struct query){
+                sql, {t->config.after_id, t->head.id}, {t->head.at_us, t->end_us}, take, &move}));
+    t->head.at_us = t->end_us;
+    return ERR_OK;
+}
+
 enum err playback_seek(struct playback *t, int64_t at_us, const struct playback_cursor **ret_cursor)
 {
     at_us = max(at_us, t->config.from_us);

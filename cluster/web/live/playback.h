@@ -45,6 +45,9 @@ void playback_deinit(struct playback *t);
 /* Move the head towards that time, by one slice. This function and the following ones return the
  * errors of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);
+/* Move the head to `end_us` over the faults alone, so that the timeline lists them all. The states
+ * and the moments after the head's present time are then wrong, and must not be asked for. */
+MUST_CHECK enum err playback_skim(struct playback *t);
 /* The dashboard at a moment, clamped to the range that the head has read; valid until the next
  * call. */
 MUST_CHECK enum err playback_seek(struct playback *t, int64_t at_us,

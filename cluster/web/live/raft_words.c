@@ -65,6 +65,25 @@ static bool describe_answer(const struct event *e, char ret[RAFT_WORDS_LEN])
     return WRITE("answers a %s of %.*s: %s", what, length, e->text, to);
 }
 
+const enum event_kind raft_words_kinds[] = {EVENT_FAULT,
+                                            EVENT_HEAL,
+                                            EVENT_RAFT_STATE,
+                                            EVENT_RAFT_ASK,
+                                            EVENT_RAFT_VOTE,
+                                            EVENT_RAFT_SERVING,
+                                            EVENT_RAFT_PROGRESS,
+                                            EVENT_RAFT_CAUGHT_UP,
+                                            EVENT_RAFT_TRUNCATED,
+                                            EVENT_RAFT_SNAPSHOT,
+                                            EVENT_RAFT_MEMBERS,
+                                            EVENT_RAFT_ERA,
+                                            EVENT_RAFT_TIMEOUT,
+                                            EVENT_FORWARD_ANSWERED,
+                                            EVENT_FORWARD_READ_ANSWERED,
+                                            EVENT_LEASE_LOST,
+                                            EVENT_PROCESS_START,
+                                            EVENT_NONE};
+
 static bool describe(const struct raft_words *w, const struct topology *t, const struct event *e,
                      char ret[RAFT_WORDS_LEN])
 {

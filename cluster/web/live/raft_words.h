@@ -15,6 +15,8 @@ struct raft_words {
     int64_t stored[PROCS_MAX + 2], committed[PROCS_MAX + 2];
 };
 
+/* The kinds of events that raft_words_describe reads; the list ends with EVENT_NONE. */
+extern const enum event_kind raft_words_kinds[];
 /* Pass every event of the nodes, in order. false: this event has no sentence. */
 bool raft_words_describe(struct raft_words *w, const struct topology *t, const struct event *e,
                          char ret[RAFT_WORDS_LEN]);

@@ -41,7 +41,10 @@ void replay_new(const struct history *history, const struct wall *wall, struct r
     r->wall = wall;
     r->at_us = INT64_MIN;
     replay_legs_init(&r->legs, history);
-    replay_registry_init(&r->registry, history);
+    replay_registry_init(&r->registry, history->devices_n);
+    for (size_t i = 0; i < history->events_n; i++) {
+        replay_registry_take(&r->registry, &history->events[i]);
+    }
 
     rewind_to_begin(r);
     *ret_replay = r;
@@ -299,11 +302,32 @@ void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_statu
     if (at_us < r->at_us) {
         rewind_to_begin(r);
     }
-    r->at_us = at_us;
 
     for (; r->next < h->events_n && h->events[r->next].at.us <= at_us; r->next++) {
         apply_event(r, &h->events[r->next]);
     }
+    replay_show(r, at_us, ret_status);
+}
+
+void replay_take(struct replay *r, const struct history *batch)
+{
+    r->legs.history = batch;
+    for (size_t i = 0; i < batch->events_n; i++) {
+        replay_registry_take(&r->registry, &batch->events[i]);
+        apply_event(r, &batch->events[i]);
+    }
+    r->legs.history = r->history;
+}
+
+void replay_foresee(struct replay *r, const struct event *e)
+{
+    replay_registry_take(&r->registry, e);
+}
+
+void replay_show(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
+{
+    r->at_us = at_us;
+    r->next = history_from(r->history, at_us + 1);
 
     r->cluster_status = (struct cluster_status){.recorded = true,
                                                 .no_indexes = !has_indexes(&r->site),

@@ -23,9 +23,14 @@ void replay_free(struct replay **replay);
 
 /* Go to a moment, and fill *ret_status, including its totals. */
 void replay_to(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
-/* The state of the reducer at the moment of the last replay_to. */
+/* The same in steps, for a history that is only a sketch (run_outline.h): take the events until the
+ * moment in batches, foresee the changes of owners just after it, and show it. */
+void replay_take(struct replay *replay, const struct history *batch);
+void replay_foresee(struct replay *replay, const struct event *e);
+void replay_show(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
+/* The state of the reducer at the moment that was shown last. */
 const struct site_state *replay_site(const struct replay *replay);
-/* The lists at the moment of the last replay_to. Rows are the caller's, in the order of the live
+/* The lists at that moment. Rows are the caller's, in the order of the live
  * lists; `since_us` and `for_us` are on the history's clock.
  * Errors   only for devices, ERR_STATE: the node is not up */
 MUST_CHECK enum err replay_devices(const struct replay *replay, struct proc_id node,

@@ -6,86 +6,73 @@
 
 #include <stdlib.h>
 
-static int by_index(const void *a, const void *b)
+static int order_of(const struct replay_change *x, const struct replay_change *y)
 {
-    const struct replay_change *x = a;
-    const struct replay_change *y = b;
-    if (x->device.v != y->device.v) {
-        return compare(x->device.v, y->device.v);
-    }
     if (x->index != y->index) {
         return compare(x->index, y->index);
     }
     if (x->epoch != y->epoch) {
         return compare(x->epoch, y->epoch);
     }
-    if (x->state != y->state) {
-        return compare(x->state, y->state);
-    }
-    return compare(x->at_us, y->at_us);
+    return compare(x->state, y->state);
 }
 
-void replay_registry_init(struct replay_registry *r, const struct history *h)
+void replay_registry_init(struct replay_registry *r, uint32_t devices_n)
 {
-    size_t n = 0;
-    *r = (struct replay_registry){0};
-    for (size_t i = 0; i < h->events_n; i++) {
-        n += h->events[i].kind == EVENT_OWNER_CHANGED;
+    *r = (struct replay_registry){.devices_n = devices_n,
+                                  .changes = memory_new(1, sizeof r->changes[0]),
+                                  .changes_n = 1,
+                                  .changes_room = 1,
+                                  .newest = memory_new(devices_n + 1, sizeof r->newest[0])};
+}
+
+void replay_registry_take(struct replay_registry *r, const struct event *e)
+{
+    if (e->kind != EVENT_OWNER_CHANGED || e->device.v < 1 || e->device.v > r->devices_n) {
+        return;
     }
 
-    r->changes = memory_new(n + 1, sizeof r->changes[0]);
-    r->changes_of = memory_new(h->devices_n + 1, sizeof r->changes_of[0]);
+    struct replay_change change = {.device = e->device,
+                                   .index = (uint64_t)event_owner_changed_index(e),
+                                   .epoch = e->epoch,
+                                   .state = event_owner_changed_state(e),
+                                   .node = e->peer,
+                                   .at_us = e->at.us};
+    r->changes = memory_grow(r->changes, r->changes_n, &r->changes_room, sizeof change);
 
-    n = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
-        const struct event *e = &h->events[i];
-        if (e->kind == EVENT_OWNER_CHANGED && e->device.v >= 1 && e->device.v <= h->devices_n) {
-            r->changes[n++] =
-                (struct replay_change){.device = e->device,
-                                       .index = (uint64_t)event_owner_changed_index(e),
-                                       .epoch = e->epoch,
-                                       .state = event_owner_changed_state(e),
-                                       .node = e->peer,
-                                       .at_us = e->at.us};
+    uint32_t *place = &r->newest[e->device.v];
+    while (*place != 0 && order_of(&r->changes[*place], &change) > 0) {
+        place = &r->changes[*place].older;
+    }
+
+    /* Every node logs the same change; keep the earliest copy. */
+    struct replay_change *known = &r->changes[*place];
+    if (*place != 0 && order_of(known, &change) == 0) {
+        if (change.at_us < known->at_us) {
+            change.older = known->older;
+            *known = change;
         }
+        return;
     }
 
-    if (n > 1) {
-        qsort(r->changes, n, sizeof r->changes[0], by_index);
-    }
-
-    for (size_t i = 0; i < n; i++) {
-        struct history_span *span = &r->changes_of[r->changes[i].device.v];
-        if (span->n == 0) {
-            span->first = (uint32_t)i;
-        }
-        span->n++;
-    }
+    change.older = *place;
+    *place = (uint32_t)r->changes_n;
+    r->changes[r->changes_n++] = change;
 }
 
 const struct replay_change *replay_registry_at(const struct replay_registry *r,
                                                struct device_id device, uint64_t index)
 {
-    const struct history_span *span = &r->changes_of[device.v];
-    const struct replay_change *found = NULL;
-    for (uint32_t i = 0; i < span->n; i++) {
-        const struct replay_change *c = &r->changes[span->first + i];
-        if (c->index > index) {
-            break;
-        }
-
-        /* Every node logs the same change; keep the earliest copy. */
-        if (found == NULL || c->index != found->index || c->epoch != found->epoch ||
-            c->state != found->state) {
-            found = c;
-        }
+    uint32_t place = r->newest[device.v];
+    while (place != 0 && r->changes[place].index > index) {
+        place = r->changes[place].older;
     }
-    return found;
+    return place != 0 ? &r->changes[place] : NULL;
 }
 
 void replay_registry_deinit(struct replay_registry *r)
 {
     free(r->changes);
-    free(r->changes_of);
+    free(r->newest);
     *r = (struct replay_registry){0};
 }

@@ -1,0 +1,191 @@
+/* The functions of cluster_view.h that read events. */
+#include "cluster/lab/query/cluster_view.h"
+#include "cluster/lab/query/recorded_run.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/runtime/spine.h"
+
+#define FIRST_SPAN_US INT64_C(1000000) /* of a search that reads a longer period each time */
+#define SPAN_GROWTH   4
+
+struct reader {
+    const struct view *view;
+    const struct cluster_view_query *query;
+    tail_event *each;
+    void *context;
+};
+
+static void take_live(void *reader, const struct event *e, const char *line)
+{
+    const struct reader *r = reader;
+    if (event_choice_has(&r->query->choice, e)) {
+        r->each(r->context, e, line);
+    }
+}
+
+static void take_recorded(void *reader, const struct event *e)
+{
+    const struct reader *r = reader;
+    char line[SPINE_LINE_MAX];
+    size_t n = r->query->lines ? spine_format(&r->view->cluster.topology, e, line) : 0;
+    if (n > 0 && line[n - 1] == '\n') {
+        n--;
+    }
+    line[n] = '\0';
+    r->each(r->context, e, line);
+}
+
+static void count(void *n, const struct event *e)
+{
+    (void)e;
+    (*(uint64_t *)n)++;
+}
+
+/* A moment after which the run has the last events of the query. With a condition, looking for
+ * one could take longer than reading all that meet it. */
+static int64_t start_of(const struct view *s, const struct cluster_view_query *query)
+{
+    if (query->last == 0 || !event_choice_is_all(&query->choice)) {
+        return INT64_MIN;
+    }
+
+    uint64_t n = 0;
+    int64_t until_us = s->cluster_status.at_us;
+    for (int64_t span_us = FIRST_SPAN_US; until_us >= s->past->begin_us; span_us *= SPAN_GROWTH) {
+        outcome_need(recorded_run_events(s->past, &query->choice, until_us - span_us + 1, until_us,
+                                         count, &n));
+        until_us -= span_us;
+        if (n >= query->last) {
+            return until_us + 1;
+        }
+    }
+    return INT64_MIN;
+}
+
+void cluster_view_events(const struct view *s, const struct cluster_view_query *query,
+                         tail_event *each, void *context)
+{
+    struct reader r = {s, query, each, context};
+    if (s->past != NULL) {
+        outcome_need(recorded_run_events(s->past, &query->choice, start_of(s, query),
+                                         s->cluster_status.at_us, take_recorded, &r));
+        return;
+    }
+
+    struct tail *tail = tail_new(&s->cluster, 0);
+    tail_read(tail, take_live, &r);
+    tail_free(&tail);
+}
+
+/* -- Stories. -- */
+
+struct stories {
+    struct story **at;
+    size_t n;
+    struct call_id *calls; /* of all of them */
+    size_t calls_n, calls_room;
+    int64_t over_us; /* the last event of one of those calls */
+};
+
+static void link_event(void *stories, const struct event *e, const char *line)
+{
+    const struct stories *all = stories;
+    (void)line;
+    for (size_t i = 0; i < all->n; i++) {
+        story_link(all->at[i], e);
+    }
+}
+
+static void expect_event(void *stories, const struct event *e)
+{
+    struct stories *all = stories;
+    all->over_us = e->at.us;
+    for (size_t i = 0; i < all->n; i++) {
+        story_expect(all->at[i], e);
+    }
+}
+
+static void take_event(void *stories, const struct event *e)
+{
+    const struct stories *all = stories;
+    for (size_t i = 0; i < all->n; i++) {
+        story_take(all->at[i], e);
+    }
+}
+
+static void take_line(void *stories, const struct event *e, const char *line)
+{
+    (void)line;
+    take_event(stories, e);
+}
+
+static void collect_calls(struct stories *all)
+{
+    for (size_t i = 0; i < all->n; i++) {
+        size_t n = 0;
+        const struct call_id *calls = story_calls(all->at[i], &n);
+        for (size_t k = 0; k < n; k++) {
+            all->calls = memory_grow(all->calls, all->calls_n, &all->calls_room, sizeof *calls);
+            all->calls[all->calls_n++] = calls[k];
+        }
+    }
+}
+
+static bool are_told(const struct stories *all)
+{
+    for (size_t i = 0; i < all->n; i++) {
+        if (!story_is_told(all->at[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Read until the calls are over, and from there only as far as a story goes on. */
+static void take_recorded_stories(const struct view *s, struct stories *all)
+{
+    static const enum event_kind none[] = {EVENT_NONE};
+    const int64_t end_us = s->cluster_status.at_us;
+    collect_calls(all);
+
+    struct event_choice choice = {.kinds = none, .calls = all->calls, .calls_n = all->calls_n};
+    all->over_us = s->past->begin_us;
+    outcome_need(recorded_run_events(s->past, &choice, INT64_MIN, end_us, expect_event, all));
+
+    choice.kinds = story_context_kinds;
+    int64_t read_us = all->over_us;
+    outcome_need(recorded_run_events(s->past, &choice, INT64_MIN, read_us, take_event, all));
+
+    for (int64_t span_us = FIRST_SPAN_US; read_us < end_us && !are_told(all);
+         span_us *= SPAN_GROWTH) {
+        const int64_t until_us = min(read_us + span_us, end_us);
+        outcome_need(recorded_run_events(s->past, &choice, read_us + 1, until_us, take_event, all));
+        read_us = until_us;
+    }
+}
+
+void cluster_view_stories(const struct view *s, const struct call_id *calls, size_t n,
+                          struct story **ret_stories)
+{
+    static const enum event_kind links[] = {EVENT_CALL_STATE, EVENT_NONE};
+    struct stories all = {.at = memory_new(n + 1, sizeof(struct story *))};
+    for (size_t i = 0; i < n; i++) {
+        ret_stories[i] = story_new(&s->cluster.topology, calls[i]);
+        if (call_id_some(calls[i])) {
+            all.at[all.n++] = ret_stories[i];
+        }
+    }
+
+    if (all.n > 0) {
+        cluster_view_events(s, &(struct cluster_view_query){.choice.kinds = links}, link_event,
+                            &all);
+        if (s->past != NULL) {
+            take_recorded_stories(s, &all);
+        } else {
+            cluster_view_events(s, &(struct cluster_view_query){.lines = false}, take_line, &all);
+        }
+    }
+
+    free(all.calls);
+    free(all.at);
+}
