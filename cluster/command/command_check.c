@@ -13,6 +13,7 @@
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/table.h"
 #include "cluster/web/page/comparison.h"
+#include "cluster/web/page/recording_judge.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -240,6 +241,9 @@ static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MA
     char folder[WORKDIR_PATH_MAX];
     json_t *verdict = judge_running(o); /* this makes a running cluster the latest run */
     outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+    if (verdict == NULL) {
+        verdict = recording_judge_kept(folder);
+    }
     if (verdict == NULL) {
         outcome_need(judge_again(folder, NULL, &verdict));
     }

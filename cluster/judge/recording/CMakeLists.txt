@@ -57,6 +57,7 @@ rehome_library(recording
 
 rehome_test(line USES recording good_files)
 rehome_test(runfile USES recording good_files)
+rehome_test(looks USES recording good_files)
 rehome_test(external_faults USES recording good_files)
 rehome_test(life_clocks USES recording good_files)
 rehome_test(replay USES recording good_run)

@@ -6,6 +6,8 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
 
 #define PATH_LEN 4096
 
@@ -31,6 +33,7 @@ static enum err write_out(const struct judged *j, const char *run_dir, const cha
     }
 
     json_t *o = judged_json(j, run_dir, report);
+    json_object_set_new(o, "version", json_string(REHOME_VERSION));
     if (report_or_null == NULL && !json_text_save(o, verdict)) {
         json_decref(o);
         return ERR_IO;
@@ -59,4 +62,41 @@ enum err recording_judge(const char *run_dir, const struct topology *topology, j
     }
     free(j);
     return err;
+}
+
+/* A file that is not there has not changed. */
+static bool has_changed_since(const char *path, struct timespec since)
+{
+    struct stat st;
+    if (stat(path, &st) != 0) {
+        return false;
+    }
+    if (st.st_ctim.tv_sec != since.tv_sec) {
+        return st.st_ctim.tv_sec > since.tv_sec;
+    }
+    return st.st_ctim.tv_nsec >= since.tv_nsec;
+}
+
+json_t *recording_judge_kept(const char *run_dir)
+{
+    static const char *const inputs[] = {RUNFILE_NAME, RUNFILE_NAME "-wal", "topology.yaml"};
+    char path[PATH_LEN], input[PATH_LEN];
+    struct stat st;
+    if (path_in(run_dir, RECORDING_VERDICT, path) != ERR_OK || stat(path, &st) != 0 ||
+        has_changed_since("/proc/self/exe", st.st_mtim)) {
+        return NULL;
+    }
+
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
+        if (path_in(run_dir, inputs[i], input) != ERR_OK || has_changed_since(input, st.st_mtim)) {
+            return NULL;
+        }
+    }
+
+    json_t *verdict = json_load_file(path, 0, NULL);
+    if (strcmp(json_text_at(verdict, "version"), REHOME_VERSION) != 0) {
+        json_decref(verdict);
+        return NULL;
+    }
+    return verdict;
 }
