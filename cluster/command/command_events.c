@@ -39,23 +39,20 @@ struct filter {
 
 static void print_event(struct filter *f, const struct event *e, const char *line)
 {
-    if (!f->json && f->columns == NULL) {
-        event_text_put(f->topology, e, f->room);
-        return;
-    }
-
-    json_t *object = event_text_json(f->topology, e, line);
     if (f->columns != NULL) {
+        json_t *object = event_text_json(f->topology, e, line);
         spreadsheet_row(stdout, f->columns, object);
+        json_decref(object);
     } else if (f->separator != NULL) {
         fputs(f->separator, stdout);
-        json_dumpf(object, stdout, JSON_COMPACT);
+        event_text_put_json(stdout, f->topology, e, line);
         f->separator = ",";
-    } else {
-        json_dumpf(object, stdout, JSON_COMPACT);
+    } else if (f->json) {
+        event_text_put_json(stdout, f->topology, e, line);
         putchar('\n');
+    } else {
+        event_text_put(f->topology, e, f->room);
     }
-    json_decref(object);
 }
 
 /* The answers to writes and reads, and a replica applying a write, whose text is "key=value". */
@@ -73,7 +70,7 @@ static bool is_about_key(const struct event *e)
 static void each_event(void *context, const struct event *e, const char *line)
 {
     struct filter *f = context;
-    if (!event_choice_has(&f->query.choice, e) || (key != NULL && !is_about_key(e))) {
+    if (key != NULL && !is_about_key(e)) {
         return;
     }
     if (f->held == NULL) {
@@ -116,6 +113,7 @@ static enum event_kind read_kind(const char *word)
 static void follow_events(const struct cluster *c, struct filter *f)
 {
     struct tail *tail = tail_new(c, 0);
+    tail_choose(tail, &f->query.choice);
     tail_read(tail, each_event, f);
     print_held(f);
 

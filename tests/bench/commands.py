@@ -3,7 +3,8 @@
 
 The part `run` looks at a recorded chaos run, and the part `site` at a cluster of real processes on the loopback. The large size is ten
 times the small one. The builds take turns, and each figure is the least of its rounds: processor time (user and system), and
-peak memory. A route's figures are those of the server. A mark after a row is shown, but is not an error.
+peak memory. A command's memory is at least that of this script, which starts it. A route's figures are those of the server.
+A mark after a row is shown, but is not an error.
 
     tests/bench/commands.py ../rehome-1.5.0 --only 'events|status' --rounds 1
 """
@@ -27,6 +28,7 @@ GROWTH = 10
 NOISE = 1.25  # a ratio of two times below this says nothing
 NOISE_S = 0.03
 ANSWERS = (0, 1, 3)  # the exit codes of a command that did its work
+TAIL_S = 35  # that a chaos run goes on after its faults
 SPAN_US = 10_000_000  # that a route is asked for
 
 LOOKS = [
@@ -95,9 +97,12 @@ class Server:
     def seconds(self) -> float:
         return sum(int(task.read_text().split()[0]) for task in Path(f"/proc/{self.pid}/task").glob("*/schedstat")) / 1e9
 
-    def cost(self, work: Callable[[], object]) -> Cost:
+    def cost(self, path: str) -> Cost:
         before = self.seconds()
-        work()
+        self.get(path)
+        return self.spent(before)
+
+    def spent(self, before: float = 0) -> Cost:
         peak_kib = re.findall(r"VmHWM:\s*(\d+)", Path(f"/proc/{self.pid}/status").read_text())[0]
         return Cost(self.seconds() - before, int(peak_kib) // 1024)
 
@@ -158,18 +163,18 @@ def commands(builds: list[Build], line: str, **places: str) -> list[Callable[[],
 def time_routes(table: Table, builds: list[Build], run: str, others: list[str]) -> None:
     with ExitStack() as stack:
         servers = [stack.enter_context(serving(build)) for build in builds]
-        table.once("page: read all events", [partial(server.cost, partial(server.read_all, run)) for server in servers])
         moments = [server.read_all(run) for server in servers]
+        table.once("page: start and read all events", [server.spent for server in servers])
 
         for route in others + [f"/api/v1/{route}&{run}" for route in OF_PLAYBACK]:
             paths = [route.format(**times) for times in moments]
             name = "GET " + re.sub(r"[?&]run=.*|=\{\w+\}", "", route).rstrip("?&")
-            table.repeat(name, [partial(server.cost, partial(server.get, path)) for server, path in zip(servers, paths, strict=True)])
+            table.repeat(name, [partial(server.cost, path) for server, path in zip(servers, paths, strict=True)])
 
 
 def time_run(table: Table, builds: list[Build], seconds: int) -> int:
     """The other build records the run, so that both can read it. Returns the size of its file."""
-    builds[0].cost(["chaos", "--backend", "sim", "--seed", "11", "--duration", f"{seconds}s"])
+    builds[0].cost(["chaos", "--backend", "sim", "--seed", "11", "--duration", f"{seconds - TAIL_S}s"])
     run = (builds[0].home / "runs/latest").resolve()
     subprocess.run(["cp", "-a", run.parent, builds[1].home], check=True)
 
@@ -205,7 +210,7 @@ def main() -> None:
     parser.add_argument("--part", choices=["run", "site"], help="default: both")
     parser.add_argument("--only", default="", metavar="PATTERN", help="repeat only the rows that match")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=int, default=60, help="of chaos in the small run")
+    parser.add_argument("--seconds", type=int, default=95, help="the length of the small run")
     parser.add_argument("--phones", type=int, default=300, help="of the small site")
     options = parser.parse_args()
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# A verdict takes at most 256 MiB, however long the run is. tests/unit/cluster/chaos/random/test_pieces.c shows that it is the right verdict.
+# A verdict takes at most 256 MiB, however long the run is, and a look at it much less.
+# tests/unit/cluster/chaos/random/test_pieces.c shows that it is the right verdict.
 
 bats_require_minimum_version 1.5.0
 load helper
@@ -13,14 +14,14 @@ teardown() {
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
-# Run the command with its output in $out. It must succeed within the bound of resident memory.
+# Run the command with its output in $out. It must succeed within $MIB of resident memory.
 bounded() {
-    python3 -c '
-import resource, subprocess, sys
+    MIB=${MIB:-256} python3 -c '
+import os, resource, subprocess, sys
 code = subprocess.call(sys.argv[1:])
 mib = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss // 1024
 print(*sys.argv[2:], "took", mib, "MiB", file=sys.stderr)
-sys.exit(code or mib > 256)' "$REHOME" "$@" >"$out"
+sys.exit(code or mib > int(os.environ["MIB"]))' "$REHOME" "$@" >"$out"
 }
 
 simulate() {
@@ -32,10 +33,23 @@ simulate() {
 in_pieces() { jq_true 'any(.checks[]; .observed | contains("in all pieces of the run"))' "$1"; }
 facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.checks[] | {id, verdict}]}' "$1"; }
 
+# What some looks at the latest run print, each within its bound.
+looks() {
+    local look
+    for look in 'events --kind fault' 'raft trace' 'registrations --at fault+1s' 'calls --at end-1s' 'tcd --call last'; do
+        # shellcheck disable=SC2086
+        MIB=64 bounded $look --run latest
+        cat "$out"
+    done
+    bounded tcd --check --run latest
+    cat "$out"
+}
+
 # bats test_tags=computes
-@test "two million more events change neither the verdict nor the bound, and a lost record is still found" {
+@test "two million more events change neither the verdict, nor a look, nor their bounds, and a lost record is still found" {
     simulate --topology small --duration 5m --rate 4
     run -1 in_pieces "$out.first"
+    looks >"$out.looks"
 
     # No judge reads these events, and all of them together would take 290 MiB.
     sqlite3 "$db" "CREATE TEMP TABLE span AS SELECT min(at_us) AS first, max(at_us) - min(at_us) AS us, min(wall_us) AS wall FROM event;
@@ -45,11 +59,34 @@ facts() { jq -S '{verdict, summary, ledger, timings, calls, faults, checks: [.ch
     bounded check latest --json
     in_pieces "$out"
     diff <(facts "$out.first") <(facts "$out")
+    looks >"$out.again"
+    diff "$out.looks" "$out.again"
 
     sqlite3 "$db" "DELETE FROM tcd WHERE rowid = (SELECT max(rowid) / 2 FROM tcd)"
     bounded report latest
     jq_true '.ledger.lost == 1 and (.ledger.wrong | length) == 1 and
         any(.checks[]; .id == "TCD-2" and .verdict == "fail" and (.observed | startswith("in the piece from")))' "${db%/*}/verdict.json"
+}
+
+# bats test_tags=computes
+@test "a replay file takes the stored verdict, unless the run has changed or another release gave it" {
+    simulate --topology small --duration 10s --rate 4
+    verdict=${db%/*}/verdict.json
+    mark() { jq ".marked = true | $1" "$verdict" >"$out" && cp "$out" "$verdict"; }
+    replay() { "$REHOME" report latest --replay --fault 1 -o "$1"; }
+
+    mark .
+    replay "$out.kept"
+    jq_true .marked "$verdict"
+
+    mark '.version = "1.5.0"'
+    replay "$out.judged"
+    jq_true '.marked == null' "$verdict"
+    cmp "$out.kept" "$out.judged"
+
+    sqlite3 "$db" "DELETE FROM tcd WHERE rowid = (SELECT max(rowid) / 2 FROM tcd)"
+    replay "$out.changed"
+    jq_true '.ledger.lost == 1' "$verdict"
 }
 
 # bats test_tags=long,longest

@@ -115,6 +115,21 @@ looks_like() {
     [ "$(jq '.events | length' <<<"$output")" = 0 ]
 }
 
+@test "the run file selects the events that a filter of the whole list keeps" {
+    events() { "$REHOME" events --run "$RUN" --at "$LIVE" --json "$@"; }
+    same() {
+        jq -c ".events | $1 | if length > 0 then .[] else error end" "$BATS_TEST_TMPDIR/all" >"$BATS_TEST_TMPDIR/kept"
+        events "${@:2}" | jq -c '.events[]' | diff - "$BATS_TEST_TMPDIR/kept"
+    }
+    events >"$BATS_TEST_TMPDIR/all"
+
+    same 'map(select(.kind == "registered"))' --kind registered
+    same 'map(select(.process == "pub" and .kind == "owner_changed"))' --node pub --kind owner_changed
+    same 'map(select(.device == "SEP000000001501"))' --device 1501
+    same '.[-7:]' --last 7
+    same '.[-10000:]' --last 10000
+}
+
 @test "tcd --call shows a call's events up to --at, although the run file holds no call records" {
     local call
     call=$(jq -r '.calls[0].call' <"$BATS_FILE_TMPDIR/calls.json")

@@ -1,8 +1,9 @@
-/* event_choice: the events that a reader wants, so that a run file can skip the others. */
+/* event_choice: the events that a reader wants, so that a file can skip the others. */
 #ifndef CLUSTER_JUDGE_RECORDING_EVENT_CHOICE_H
 #define CLUSTER_JUDGE_RECORDING_EVENT_CHOICE_H
 
 #include "node/base/event.h"
+#include "node/base/topology.h"
 
 #include <stddef.h>
 
@@ -17,6 +18,9 @@ struct event_choice {
 };
 
 bool event_choice_has(const struct event_choice *choice, const struct event *e);
+/* Whether the line of an event file names what is chosen. If not, its event is not chosen. */
+bool event_choice_may_have(const struct event_choice *choice, const struct topology *topology,
+ const char *line);
 bool event_choice_is_all(const struct event_choice *choice);
 
 #endif

@@ -28,6 +28,7 @@ struct found {
 struct tail {
     const struct cluster *cluster;
     int64_t from_us;
+    const struct event_choice *choice; /* NULL: all events */
     FILE *files[FILES_MAX]; /* the last one is the operator's */
     long at[FILES_MAX];
     int64_t clocks[FILES_MAX]; /* the clock id of each file's current writer; 0: unknown */
@@ -57,6 +58,11 @@ struct tail *tail_new(const struct cluster *c, int64_t from_us)
     t->offset_us = loop_wall_offset_us();
     t->carried_us = last_carried_us(c);
     return t;
+}
+
+void tail_choose(struct tail *t, const struct event_choice *choice)
+{
+    t->choice = choice;
 }
 
 void tail_free(struct tail **t)
@@ -103,6 +109,13 @@ static bool has_old_ids(const struct tail *t, const struct found *f)
     return f->when_us < t->carried_us && (kind == EVENT_RAFT_MEMBERS || kind == EVENT_MEDIA_BEGIN);
 }
 
+/* Parsing a line takes far longer than searching it. A start is needed for its clock. */
+static bool is_worth_parsing(const struct tail *t, const char *line)
+{
+    return t->choice == NULL || event_choice_may_have(t->choice, &t->cluster->topology, line) ||
+           strstr(line, event_word(EVENT_PROCESS_START)) != NULL;
+}
+
 static void keep(struct tail *t, size_t file, const char *line, size_t length)
 {
     t->found = memory_grow(t->found, t->found_n, &t->found_cap, sizeof *t->found);
@@ -113,7 +126,8 @@ static void keep(struct tail *t, size_t file, const char *line, size_t length)
 
     event_complete(&f->event);
     f->when_us = when(t, file, &f->event);
-    if ((t->from_us != 0 && f->when_us < t->from_us) || has_old_ids(t, f)) {
+    if ((t->from_us != 0 && f->when_us < t->from_us) || has_old_ids(t, f) ||
+        (t->choice != NULL && !event_choice_has(t->choice, &f->event))) {
         return;
     }
 
@@ -175,7 +189,9 @@ static void read_file(struct tail *t, size_t i, const char *name)
             break; /* the line is still being written */
         }
         t->at[i] += (long)length;
-        keep(t, i, line, length - 1);
+        if (is_worth_parsing(t, line)) {
+            keep(t, i, line, length - 1);
+        }
     }
 }
 

@@ -2,6 +2,7 @@
 #ifndef CLUSTER_LAB_OPERATOR_TAIL_H
 #define CLUSTER_LAB_OPERATOR_TAIL_H
 
+#include "cluster/judge/recording/event_choice.h"
 #include "cluster/lab/host/workdir.h"
 #include "node/base/event.h"
 
@@ -9,6 +10,8 @@ struct tail;
 
 /* `from_us`: only events of this monotonic moment and later are handed out; 0: all. */
 struct tail *tail_new(const struct cluster *c, int64_t from_us);
+/* Hand out only these events from now on. The choice is borrowed. */
+void tail_choose(struct tail *t, const struct event_choice *choice);
 void tail_free(struct tail **t);
 /* Read the new events of all files, and pass them to `each`, sorted by time within this call.
  * `line` is the event's text in its file. */

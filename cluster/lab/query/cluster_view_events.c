@@ -15,14 +15,6 @@ struct reader {
     void *context;
 };
 
-static void take_live(void *reader, const struct event *e, const char *line)
-{
-    const struct reader *r = reader;
-    if (event_choice_has(&r->query->choice, e)) {
-        r->each(r->context, e, line);
-    }
-}
-
 static void take_recorded(void *reader, const struct event *e)
 {
     const struct reader *r = reader;
@@ -65,15 +57,16 @@ static int64_t start_of(const struct view *s, const struct cluster_view_query *q
 void cluster_view_events(const struct view *s, const struct cluster_view_query *query,
                          tail_event *each, void *context)
 {
-    struct reader r = {s, query, each, context};
     if (s->past != NULL) {
+        struct reader r = {s, query, each, context};
         outcome_need(recorded_run_events(s->past, &query->choice, start_of(s, query),
                                          s->cluster_status.at_us, take_recorded, &r));
         return;
     }
 
     struct tail *tail = tail_new(&s->cluster, 0);
-    tail_read(tail, take_live, &r);
+    tail_choose(tail, &query->choice);
+    tail_read(tail, each, context);
     tail_free(&tail);
 }
 
@@ -146,7 +139,6 @@ static void take_recorded_stories(const struct view *s, struct stories *all)
 {
     static const enum event_kind none[] = {EVENT_NONE};
     const int64_t end_us = s->cluster_status.at_us;
-    collect_calls(all);
 
     struct event_choice choice = {.kinds = none, .calls = all->calls, .calls_n = all->calls_n};
     all->over_us = s->past->begin_us;
@@ -179,10 +171,12 @@ void cluster_view_stories(const struct view *s, const struct call_id *calls, siz
     if (all.n > 0) {
         cluster_view_events(s, &(struct cluster_view_query){.choice.kinds = links}, link_event,
                             &all);
+        collect_calls(&all);
         if (s->past != NULL) {
             take_recorded_stories(s, &all);
         } else {
-            cluster_view_events(s, &(struct cluster_view_query){.lines = false}, take_line, &all);
+            const struct cluster_view_query query = {.choice = {.kinds = story_context_kinds, .calls = all.calls, .calls_n = all.calls_n}};
+            cluster_view_events(s, &query, take_line, &all);
         }
     }
 

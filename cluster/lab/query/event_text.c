@@ -269,15 +269,53 @@ static void set_value(json_t *object, const struct topology *t, struct naming na
     }
 }
 
-json_t *event_text_json(const struct topology *t, const struct event *e, const char *line)
+static json_t *named_values(const struct topology *t, const struct event *e)
 {
     ASSERT(e->kind < EVENT_COUNT);
 
+    json_t *named = json_object();
+    set_value(named, t, namings[e->kind].value, e->value);
+    set_value(named, t, namings[e->kind].value2, e->value2);
+    set_value(named, t, (struct naming){epoch_keys[e->kind], FORM_NUMBER}, e->epoch);
+    return named;
+}
+
+json_t *event_text_json(const struct topology *t, const struct event *e, const char *line)
+{
     json_t *object = json_loads(line, 0, NULL);
-    set_value(object, t, namings[e->kind].value, e->value);
-    set_value(object, t, namings[e->kind].value2, e->value2);
-    set_value(object, t, (struct naming){epoch_keys[e->kind], FORM_NUMBER}, e->epoch);
+    json_object_update_new(object, named_values(t, e));
     return object;
+}
+
+/* Whether the line with the named values at its end is what jansson would write. That has its own
+ * escapes, and a key only once. */
+static bool can_extend(const char *line, json_t *named)
+{
+    for (void *at = json_object_iter(named); at != NULL; at = json_object_iter_next(named, at)) {
+        char quoted[KEY_LEN + sizeof "\"\":"];
+        snprintf(quoted, sizeof quoted, "\"%s\":", json_object_iter_key(at));
+        if (strstr(line, quoted) != NULL) {
+            return false;
+        }
+    }
+    return strchr(line, '\\') == NULL && line[strlen(line) - 1] == '}';
+}
+
+void event_text_put_json(FILE *out, const struct topology *t, const struct event *e,
+                         const char *line)
+{
+    json_t *named = named_values(t, e);
+    if (can_extend(line, named)) {
+        fwrite(line, 1, strlen(line) - 1, out);
+        fputs(json_object_size(named) > 0 ? "," : "", out);
+        json_dumpf(named, out, JSON_COMPACT | JSON_EMBED);
+        fputc('}', out);
+    } else {
+        json_t *object = event_text_json(t, e, line);
+        json_dumpf(object, out, JSON_COMPACT);
+        json_decref(object);
+    }
+    json_decref(named);
 }
 
 static void add_key_once(json_t *keys, struct naming naming)
