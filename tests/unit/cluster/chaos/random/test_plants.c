@@ -461,14 +461,25 @@ static void expect_broken_rule(enum plant plant, const char *scenario, enum audi
     expect_broken_rule_in(s, plant, audit, rule);
 }
 
+static void expect_caught_with_entries(enum plant plant)
+{
+    struct scenario *s = NULL;
+    assert_int_equal(scenario_file_load("tests/system/chaos/published/elections.yaml", stderr, &s),
+                     ERR_OK);
+    snprintf(s->topology, sizeof s->topology, "deploy/topologies/lesson-three.yaml");
+    expect_broken_rule_in(s, plant, AUDIT_SAFETY, "an entry from before it");
+}
+
 TEST(test_plants__the_audit_catches_early_read)
 {
-    expect_broken_rule(PLANT_EARLY_READ, "elections", AUDIT_SAFETY, "an entry from before it");
+    expect_broken_rule(PLANT_EARLY_READ, "elections", AUDIT_SAFETY, "an entry of its term");
+    expect_caught_with_entries(PLANT_EARLY_READ);
 }
 
 TEST(test_plants__the_audit_catches_leader_read)
 {
-    expect_broken_rule(PLANT_LEADER_READ, "elections", AUDIT_SAFETY, "an entry from before it");
+    expect_broken_rule(PLANT_LEADER_READ, "elections", AUDIT_SAFETY, "without a majority");
+    expect_caught_with_entries(PLANT_LEADER_READ);
 }
 
 TEST(test_plants__the_audit_catches_vote_lost)
