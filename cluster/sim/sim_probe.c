@@ -136,11 +136,6 @@ void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
     } else {
         workload_end(&l->workload, now_of(l));
     }
-
-    /* No simulated node is of an older release, so a schedule need not hear from all. */
-    if (plan.even) {
-        l->workload.unheard = 0;
-    }
     on_workload_due(l, NULL, 0);
 }
 

@@ -165,19 +165,8 @@ static void ask_to_write(struct workload *w, struct proc_id node, uint64_t numbe
     send_command(w, node, &c);
 }
 
-/* A node of release 1.1 would refuse the forwards when it applies them, and so diverge. Such a node
- * answers no read. */
-static bool may_write_forwards(const struct workload *w)
-{
-    return w->unheard == 0;
-}
-
 static void send_write(struct workload *w, struct instant now, uint32_t key)
 {
-    if (is_forward(key) && !may_write_forwards(w)) {
-        return;
-    }
-
     const struct proc_id node = is_forward(key) ? draw_node(w) : topology_publisher(w->topology);
     const struct workload_request *r = add_request(w, now, node, key, true);
     if (r != NULL) {
@@ -304,19 +293,13 @@ static void survey(struct workload *w, struct instant now)
     }
 }
 
-/* Only the publisher writes settings, so the schedules use forwards if they may. Their keys are
- * drawn evenly, to spread the requests that overlap. The last rank is never drawn. */
+/* Only the publisher writes settings, so the schedules use forwards. Their keys are drawn evenly,
+ * to spread the requests that overlap. The last rank is never drawn. */
 static void add_due(struct workload *w, struct instant now, struct schedule *s)
 {
-    struct schedule_operation o = {.number = w->number + 1,
-                                   .key = (uint32_t)rand_below(&w->rand, WORKLOAD_RANKS - 1),
-                                   .nodes = all_nodes(w)};
-    if (!may_write_forwards(w)) {
-        o.key += WORKLOAD_RANKS;
-    }
-    if (!is_forward(o.key) && s == &w->writes) {
-        o.nodes = proc_set_of(topology_publisher(w->topology));
-    }
+    const struct schedule_operation o = {.number = w->number + 1,
+                                         .key = (uint32_t)rand_below(&w->rand, WORKLOAD_RANKS - 1),
+                                         .nodes = all_nodes(w)};
 
     world_trace(w->world,
                 &(struct event){.kind = s == &w->writes ? EVENT_WRITE_DUE : EVENT_READ_DUE,
@@ -350,7 +333,7 @@ static bool takes_reads(struct workload *w, struct instant now, bool was_written
     if (w->phase != WORKLOAD_WRITING || !w->plan.even || !was_written) {
         return true;
     }
-    if ((w->plan.reads > 0 && may_write_forwards(w)) || !instant_reached(now, w->spares_until)) {
+    if (w->plan.reads > 0 || !instant_reached(now, w->spares_until)) {
         return false;
     }
 
@@ -397,7 +380,6 @@ static void on_read(struct workload *w, struct proc_id node, const struct worklo
     }
     trace(w, r->number, r->key, e);
 
-    w->unheard &= ~proc_set_of(node);
     const bool final = e.reason == REASON_NONE || e.reason == REASON_NOT_MEMBER;
     if (final && r->phase == WORKLOAD_READING_BACK) {
         w->nodes[node.v].unread &= ~KEY_BIT(r->key);
@@ -505,7 +487,6 @@ void workload_begin(struct workload *w, struct instant now, struct workload_plan
     w->plan = plan;
     w->rand.v = plan.seed * UINT64_C(0xda942042e4dd58b5) + 3; /* the traffic has the plain seed */
     w->written = 0;
-    w->unheard = all_nodes(w);
 
     /* The log may hold the writes of an earlier life of this process. The clock has outrun their
      * numbers. */

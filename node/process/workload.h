@@ -71,7 +71,6 @@ struct workload {
     struct instant spares_until; /* no scheduled write is read back before then */
     bool ending;                 /* WRITING waits only for the open operations of the schedules */
     uint64_t number;             /* of the last request */
-    uint64_t unheard;            /* the nodes that have answered no read yet, as a proc_set */
     uint32_t written;            /* the keys with an acknowledged write, a bit each */
     uint32_t dirty;              /* the keys that may have a content */
     uint32_t filled;             /* the keys whose last request gave them a content */

@@ -154,15 +154,6 @@ TEST(test_workload__several_reads_wait_at_a_paused_node)
     assert_int_equal(count(OP_VERB_FORWARD, 2, ""), WORKLOAD_WRITES_MAX);
 }
 
-TEST(test_workload__writes_no_forward_while_a_node_may_be_of_an_older_release)
-{
-    begin();
-    pass_ms(20000, 3);
-
-    assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 0);
-    assert_true(count(OP_VERB_CONFIG_SET, 0, "") > 10);
-}
-
 TEST(test_workload__ends_by_reading_back_and_deleting_even_without_one_node)
 {
     begin();
