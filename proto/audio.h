@@ -3,8 +3,8 @@
  *   -cop|9 G722/8000|0 PCMU/8000|101 telephone-event/8000 0-16
  *
  * A hyphen and marks come first. Each codec follows with its payload type, its name as in SDP, and
- * its parameters. Only the SIP edge takes a list apart (node/edge/sip/sip_codecs.h). Protocol
- * version 1 has no such field and speaks PCMU, so that is what an empty one means.
+ * its parameters. Only the SIP edge takes a list apart (node/edge/sip/sip_codecs.h). An empty
+ * list means PCMU.
  *
  * Source: docs/development/protocol/sip-edge.md, "Codecs". */
 #ifndef PROTO_AUDIO_H
