@@ -117,13 +117,13 @@ END
     [[ "$(LIBVIRT_DEFAULT_URI=test:///default vagrant show)" == "test:///default "* ]]
 }
 
-# start_on NAME: run machine/start as that machine, with files of the test in the place of the system's.
+# start_on NAME [SCRIPT]: run machine/start as that machine, with files of the test in the place of the system's. SCRIPT plays rehome.
 start_on() {
     echo "$1" >"$here/machine"
     for name in desk machines names; do text "$name" >"$here/$name"; done
     touch "$here/addresses" "$here/hosts"
     program sudo 'exec "$@"'
-    program rehome 'echo "rehome $*"'
+    program rehome "${2:-echo rehome \"\$*\"}"
     sed "s|/srv/rehome|$here|; s|/run/rehome|$here|; s|/etc/|$here/|g" deploy/vagrant/machine/start | HOME=$here sh
 }
 
@@ -140,6 +140,20 @@ start_on() {
     [[ "$output" == "No process was started, because sub1 is not ready"*"next:  vagrant up" ]]
 }
 
+@test "a start that rehome refuses fails vagrant up, on any machine" {
+    needs ruby
+    program ssh true
+    printf '#!/bin/sh\nfalse\n' >"$here/outdated"
+    mkdir -p "$here/.local/state/rehome/clusters/small"
+    echo '{"up": true}' >"$here/.local/state/rehome/clusters/small/cluster.json"
+    refuses='case $1 in start) echo "no majority" >&2 && exit 69 ;; status) exit 1 ;; esac'
+
+    for name in sub1 pgb; do
+        run -1 start_on $name "$refuses"
+        [[ "$output" == *"no majority" ]]
+    done
+}
+
 @test "the recorder shares the last machine, and the machines keep their numbers" {
     needs ruby
     [ "$(plan | cut -d ' ' -f 1,2 | paste -sd ' ')" = \
@@ -151,10 +165,16 @@ start_on() {
     [ "$(text machines | tail -n 1)" = "fleet fleet recorder" ]
 }
 
-@test "a machine that an earlier release made for a recorder is still known" {
+@test "the machines that an earlier release made for single processes are found, and are not started" {
     needs ruby
-    made recorder libvirt
-    [ "$(REHOME_MACHINES=all plan | tail -n 2 | cut -d ' ' -f 1,2 | paste -sd ' ')" = "recorder 192.168.56.207 fleet 192.168.56.208" ]
+    for name in pub icma recorder; do made "$name" libvirt; done
+    [ "$(plan | cut -d ' ' -f 1 | sort | paste -sd ' ')" = "icma pga pgb pub recorder sub1 sub2" ]
+
+    for command in up provision; do
+        run -1 ruby tests/machines/vagrant/pretend.rb /dev/null "$command"
+        [[ "$output" == *"by an earlier release: icma, recorder."*"next:  vagrant destroy -f"* ]]
+    done
+    [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
 }
 
 @test "each process has the command that switches its machine on" {
@@ -411,7 +431,7 @@ exports() {
     grep ^startvm "$asked"
 }
 
-@test "the third network stays in VirtualBox's range, unless machines already have another" {
+@test "the third network stays in VirtualBox's range" {
     needs ruby
     third() {
         sed "s/192.168.56/$1/; s/192.168.57/$2/" deploy/topologies/vagrant.yaml >"$BATS_TEST_TMPDIR/my.yaml"
@@ -422,10 +442,6 @@ exports() {
     [ "$(third 192.168.63 192.168.62)" = 192.168.61.200 ]
     [ "$(third 192.168.60 192.168.63)" = 192.168.62.200 ]
     [ "$(third 10.0.62 10.0.63)" = 10.0.64.200 ]
-
-    mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
-    printf 'Host pub\n    HostName 192.168.64.200\n' >"$VAGRANT_DOTFILE_PATH/rehome/ssh"
-    [ "$(third 192.168.62 192.168.63)" = 192.168.64.200 ]
 }
 
 @test "inside WSL, the serial port goes to the null device of Windows" {

@@ -368,6 +368,14 @@ copy_state() {
     [ $((SECONDS - began)) -lt 30 ]
 }
 
+@test "up refuses a host that has a release before 1.5.0" {
+    machines_up
+    on pgb "cd $MACHINES/there && rm libexec/rehome && mkdir libexec/rehome &&
+        printf '#!/bin/sh\necho rehome 1.4.0\n' >libexec/rehome/rehome-pg && chmod +x libexec/rehome/rehome-pg"
+    run -78 rehome "${up[@]}" --quiet
+    [[ "$output" == *"the host of pgb has rehome 1.4.0"*"upgrade all its hosts"* ]]
+}
+
 # try_connect FROM TO: prints "in" if FROM can connect to the operator port of TO.
 try_connect() {
     on "$1" "timeout 1 bash -c '</dev/tcp/$2/9000' 2>&1 && echo in || true"
@@ -567,7 +575,7 @@ try_connect() {
     rehome down --json | jq_true '.verdict != "fail"'
 }
 
-@test "a majority that is made anew, or wiped while it runs, gets the survivor's registry" {
+@test "a majority that is made anew, or wiped while it runs, starts only after a recovery from the survivor" {
     machines_up
     rehome "${up[@]}" --quiet
     rehome forward 1040 1041 --node pub --quiet
@@ -576,8 +584,10 @@ try_connect() {
     rehome kill sub2 --no-wait --quiet
     machine_anew sub1
 
-    run -0 rehome start sub1 sub2
-    [[ "$output" == *"sub1,sub2 lost their disks"* ]]
+    run -69 rehome start sub1 sub2
+    [[ "$output" == *"no majority of the voters"*"rehome raft recover pub"* ]]
+    rehome raft recover pub --yes --quiet
+    rehome start sub1 sub2 --quiet
     rehome wait healthy --timeout 60s
     [[ "$(rehome forward 1040 1042 2>&1)" == *"forward 1040 1041"* ]]
     rehome down --json | jq_true '.verdict != "fail"'

@@ -90,8 +90,7 @@ static bool is_excused(const struct history *h, const struct absence *a, int64_t
 
 static void judge_absence(const struct history *h, struct absence a, struct findings *f)
 {
-    if (!history_covers(h, a.from) || !is_listed(h, &a, a.from) ||
-        !expected_service_is_promised(h, a.from)) {
+    if (!history_covers(h, a.from) || !is_listed(h, &a, a.from)) {
         return;
     }
 
@@ -174,17 +173,11 @@ static int64_t end_applied_us(const struct history *h, const struct event *reset
  * one until that request is decided. */
 static bool may_have_asked_again(const struct history *h, const struct event *reset, int64_t at)
 {
-    const struct key_index_row row = key_index_of(&h->index.by_device, reset->device.v);
     const int64_t until = at + 2 * history_clock_margin_us(h);
     int64_t granted = -1;
     int64_t asked = 0;
 
-    for (uint32_t i = 0; i < row.n && h->events[row.at[i]].at.us <= until; i++) {
-        const struct event *e = &h->events[row.at[i]];
-        if (!device_id_eq(e->device, reset->device)) {
-            continue;
-        }
-
+    EVENTS_EACH (e, history_until(h, history_device_events(h, reset->device), until)) {
         if (e->kind == EVENT_REGISTER_SENT && proc_id_eq(e->peer, reset->proc)) {
             asked = event_register_counter(e);
         } else if (e->kind == EVENT_REGISTER_ACKED && e->epoch == reset->epoch) {
@@ -211,8 +204,7 @@ static void judge_reset(const struct history *h, const struct event *reset, stru
     /* In an island a node serves by its own claim, whatever the registry says. */
     struct device_info info;
     if (topology_has_islands(h->topology) || !history_covers(h, reset->at.us) ||
-        !topology_device_place(h->topology, reset->device, &info) || info.sip ||
-        !expected_service_is_promised(h, reset->at.us)) {
+        !topology_device_place(h->topology, reset->device, &info) || info.sip) {
         return;
     }
 
@@ -264,10 +256,8 @@ static void report(const struct history *h, const struct findings *f, struct che
         check_report(ret, verdict,
                      "%llu abandoned registrations and %llu outdated sessions ended in time",
                      (unsigned long long)f->left, (unsigned long long)f->ended);
-    } else if (expected_service_is_promised(h, h->end_us)) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     } else {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "a node is of an older release");
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     }
 }
 
