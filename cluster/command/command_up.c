@@ -355,6 +355,9 @@ int command_down(const struct options *o, struct view *s)
         outcome_need(load_code);
         outcome_need(cluster_down_check(c, destroy)); /* a refusal must not end the run */
     }
+    if (destroy && o->cluster == NULL) {
+        outcome_need(workdir_check_meant(c));
+    }
 
     bool ran = workdir_running(&c->workdir, c->name);
     if (ran && !damaged) {

@@ -39,6 +39,7 @@ struct rescue {
     char before[WORKDIR_PATH_MAX]; /* the backup that undoes a restore; may be empty */
     struct proc_id survivor;
     bool from_aside;   /* the survivor's best log is an old one that was set aside */
+    bool from_stray;   /* that log is not known to be from this cluster's history */
     bool from_nothing; /* it has lost its disk, and has no old log either */
     bool agreed;
 };
@@ -395,6 +396,7 @@ static int take_survivor(struct rescue *r, const struct stored_logs *own)
 
     TRY(stored_backup_extract(r->c, &own->newest, &r->content));
     r->from_aside = own->aside != 0;
+    r->from_stray = own->stray != 0;
     r->from_nothing = (own->abstaining & ~own->old) != 0;
     return r->from_nothing ? refuse_needless_loss(r) : OUTCOME_DONE;
 }
@@ -423,6 +425,9 @@ static void tell_other(const struct rescue *r, struct proc_id id)
         outcome_progress("  %s %s; its %s can be read, and ends at entry %" PRIu64, name_of(r, id),
                          state, proc_set_has(r->logs->old, id) ? "old log" : "log",
                          r->logs->ends[id.v]);
+    } else if (proc_set_has(r->logs->stray, id)) {
+        outcome_progress("  %s %s; its log may not be from this cluster's history", name_of(r, id),
+                         state);
     } else {
         outcome_progress("  %s %s; %s", name_of(r, id), state,
                          proc_set_has(r->logs->empty, id) ? "it has no log" : r->logs->why[id.v]);
@@ -440,6 +445,9 @@ static void tell_loss(const struct rescue *r)
         outcome_progress("  That is the log of its old copy, from " WIPED_OLD_LOG ".");
     } else if (r->from_nothing) {
         outcome_progress("  It has lost its log, so all other forwards and settings are given up.");
+    }
+    if (r->from_stray) {
+        outcome_progress("  It may be of another cluster, or from a time that this one abandoned.");
     }
     PROC_SET_EACH (id, other_members(r)) {
         tell_other(r, id);

@@ -76,3 +76,80 @@ folder_of() { echo "$cluster/proc/$1"; }
     eval "${output##*next:}"
     up --calls-per-second 0 --quiet
 }
+
+# bats test_tags=long
+@test "a refusal advises no recovery from an abandoned future, and such a recovery says what it is" {
+    make_history
+    go_back_to own
+    give sub1 later
+    give sub2 empty
+
+    # The future's log has the latest term that pub knows, or a later one.
+    run -69 up
+    [[ "$output" == *"rehome raft recover pub"* ]]
+    run -0 rehome raft recover sub1 --yes
+    [[ "$output" == *"from a time that this one abandoned"*"1 of them is different"* ]]
+}
+
+@test "a damaged or missing log is no part of the majority that lets an empty node start" {
+    up --calls-per-second 0 --quiet
+    stop
+    save own
+    for harm in "truncate --size 10 metadata*" "rm *"; do
+        give sub1 own
+        (cd "$(folder_of sub1)/raft" && eval "$harm")
+        give sub2 empty
+        run -69 up --calls-per-second 0
+        [[ "$output" == *"sub1: its log is "[dg]* && ! -e "$(folder_of sub2)" ]]
+    done
+
+    give sub2 own
+    rm -r "$(folder_of sub2)/raft"
+    run -69 up --calls-per-second 0
+}
+
+@test "a copy from the last start is noticed after a signal from outside, and the right folder is still right after down" {
+    up --calls-per-second 0 --quiet
+    mkdir "$BATS_TEST_TMPDIR"/{own,older}
+    for name in sub1 sub2; do eventually 10 cp -a "$(folder_of $name)" "$BATS_TEST_TMPDIR/older"; done
+    rehome kill pub --no-wait --quiet
+    eventually 30 rehome forward 1040 1041 --node sub1 --quiet
+    for name in sub1 sub2; do kill -KILL "$(cut -d ' ' -f 1 "$(folder_of $name)/pid")"; done
+    is_down() { { rehome status --json || true; } | jq_true 'all(.nodes[]; .state == "down")'; }
+    eventually 30 is_down
+    for name in sub1 sub2; do
+        mv "$(folder_of $name)" "$BATS_TEST_TMPDIR/own"
+        give $name older
+    done
+
+    run -69 rehome start pub sub1 sub2
+    stop
+    run -69 up --calls-per-second 0
+    for name in sub1 sub2; do give $name own; done
+    run -0 up --calls-per-second 0
+    [[ "$output" != *lost* ]]
+    has_write pub
+}
+
+@test "a folder that is moved into the one that down has made for its events is not taken for lost" {
+    up --calls-per-second 0 --quiet
+    rehome kill pga --no-wait --quiet
+    mv "$(folder_of pga)" "$BATS_TEST_TMPDIR"
+    stop
+    mv "$BATS_TEST_TMPDIR/pga" "$(folder_of pga)"
+
+    run -65 up --calls-per-second 0
+    [[ "$output" == *"lies inside it, at $cluster/proc/pga/pga"* ]]
+}
+
+@test "a second down --destroy does not go on to another cluster" {
+    up --calls-per-second 0 --quiet
+    stop
+    up --calls-per-second 0 --cluster other --quiet
+    rehome down --destroy --no-report --quiet
+
+    run -64 rehome down --destroy
+    [ -e "$cluster/marks.json" ]
+    eval "${output##*next:}"
+    [ ! -e "$cluster" ]
+}

@@ -11,6 +11,7 @@ setup() {
 }
 
 teardown() {
+    [ -z "${by_hand:-}" ] || kill "$by_hand" || true
     "$REHOME" down --destroy --no-report >/dev/null 2>&1 || true
 }
 
@@ -203,18 +204,39 @@ up_with_a_spare() {
     has_the_forward
 }
 
-@test "voters that return empty from a timed fault elect nobody, status names the ways out, and the verdict blames their disks" {
+@test "the end of a timed fault starts no majority without its folders, which still count when they return" {
     rehome up --topology small --calls-per-second 0 --quiet
-    demote_sub2
+    rehome forward 1040 1041 --quiet
     env --default-signal=INT "$REHOME" kill pub sub1 --for 1h --no-wait --quiet 3>&- &
     rehome wait 'nodes[1].state == down' --quiet
-    rm -r "$procs"/{pub,sub1}
+    mv "$procs"/{pub,sub1} "$BATS_TEST_TMPDIR"
     kill -INT $!
-    wait $! || [ $? = 130 ]
+    wait $! || code=$?
+    [ "$code" = 69 ]
 
-    run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
+    mv "$BATS_TEST_TMPDIR"/{pub,sub1} "$procs"
+    run -0 rehome heal
+    [[ "$output" != *lost* ]]
+    healthy
+    has_the_forward
+}
+
+@test "if the awaited voter loses its disk too, status names the ways out, and the verdict blames the disks" {
+    rehome up --topology small --calls-per-second 0 --quiet
+    pid=$(cut -d ' ' -f 1 "$procs/pub/pid")
+    mapfile -d '' words <"/proc/$pid/cmdline"
+    kill -KILL "$pid"
+    wipe sub1
+    rehome start sub1 --no-wait --quiet
+    rm -r "$procs/pub"/{raft,joined}
     [[ "$(rehome status 2>&1)" == *"none can lead"*"rehome raft recover sub2"* ]]
-    run -1 rehome down --verdict
+
+    # Only a start without the command gets so far.
+    touch "$procs/pub"/{abstains,wiped}
+    "${words[@]}" >/dev/null 2>&1 3>&- &
+    by_hand=$!
+    run ! rehome wait healthy --timeout 12s # longer than the bound of LIVE-1
+    run -1 rehome check
     [[ "$output" == *"LIVE-1: "*"Most voters lost their disks"* && "$output" != *"a flaw of your site"* ]]
 }
 

@@ -17,6 +17,7 @@ enum {
     MARK,
     LOG_MARK,
     ABSTAINS,
+    WIPED,
     LOG,
     VOTE_1,
     VOTE_2,
@@ -36,6 +37,7 @@ static const struct proc_folder_file files[FILES] = {
     [MARK] = {START_MARK_FILE, START_MARK_LEN - 1},
     [LOG_MARK] = {START_MARK_OF_LOG, START_MARK_LEN - 1},
     [ABSTAINS] = {WIPED_ABSTAINS_FILE, 0},
+    [WIPED] = {WIPED_FILE, 0},
     [LOG] = {DISK_LOOK_LOG, 0},
     [VOTE_1] = {DISK_LOOK_LOG "/metadata1", 0},
     [VOTE_2] = {DISK_LOOK_LOG "/metadata2", 0},
@@ -137,6 +139,9 @@ static void take_view(const struct cluster *c, const json_t *marks, struct proc_
     }
 
     take_stamps(v, look);
+
+    /* A command that was killed has begun to prepare the empty folder. */
+    f->empty = f->empty || (v->at[WIPED].exists && f->mark == START_MARK_MISSING && !f->stamped);
     proc_folder_view_deinit(v);
 }
 

@@ -62,17 +62,33 @@ uint64_t disk_loss_nodes(const struct cluster *c)
     return disk_loss_find(c, design_nodes(&c->topology));
 }
 
+static void renew_if_possible(const struct cluster *c, uint64_t procs, uint64_t run)
+{
+    char unsaid[1];
+    outcome_capture(unsaid, sizeof unsaid);
+    const int code = start_mark_renew(c, procs, run);
+    outcome_capture(NULL, 0);
+    err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "the folders keep the marks that they had");
+}
+
 void disk_loss_note_starts(const struct cluster *c, uint64_t procs)
 {
     struct disk_look looks[PROCS_MAX + 1];
     disk_look_at(c, disk_look_cluster_id(c), procs, looks);
 
+    uint64_t unmarked = 0;
     PROC_SET_EACH (id, procs) {
         const struct disk_case_facts *f = &looks[id.v].facts;
         if (f->has_run && !f->foreign) {
             disk_witness_note(c, topology_name(&c->topology, id), f->count);
         }
+        if (f->mark == START_MARK_VALID && f->log_mark == START_MARK_MISSING) {
+            unmarked |= proc_set_of(id);
+        }
     }
+
+    /* In a rolling upgrade, a node of 1.5.0 may have installed the carried state without a mark. */
+    renew_if_possible(c, unmarked, unmarked);
 }
 
 /* Whether the folder may get a new mark as it is. If a node's log is gone, the mark stays, so that
@@ -98,12 +114,7 @@ void disk_loss_note_stops(const struct cluster *c, uint64_t procs, uint64_t stop
 {
     struct disk_look looks[PROCS_MAX + 1];
     disk_look_at(c, disk_look_cluster_id(c), procs & script_disks(&c->topology), looks);
-
-    char unsaid[1];
-    outcome_capture(unsaid, sizeof unsaid);
-    const int code = start_mark_renew(c, taking_marks(c, looks, procs), stopped);
-    outcome_capture(NULL, 0);
-    err_ignore(code == OUTCOME_DONE ? ERR_OK : ERR_IO, "the folders keep a valid mark");
+    renew_if_possible(c, taking_marks(c, looks, procs), stopped);
 }
 
 /* -- Events and records. -- */
@@ -114,8 +125,13 @@ static void restore_events(const struct cluster *c, const struct disk_look *look
     const enum disk_case which = disk_case_of(&look->facts);
     const char *name = look->own.name;
 
-    /* Its events may be all that shows the age of the folder, so leave its count behind instead. */
-    if (which == DISK_CASE_OLD && !disk_case_is_copy(look->facts.mark)) {
+    /* Its events may be all that shows the age of the folder, and they are about to be replaced. So
+     * take its mark away, or, if it has none, leave its count of starts behind. */
+    if (which == DISK_CASE_OLD && look->facts.mark == START_MARK_VALID && look->mark[0] != '\0') {
+        char path[WORKDIR_PATH_MAX];
+        workdir_proc_path(c, name, START_MARK_FILE, path, sizeof path);
+        (void)unlink(path);
+    } else if (which == DISK_CASE_OLD && !disk_case_is_copy(look->facts.mark)) {
         disk_witness_note(c, name, look->facts.count + 1);
     }
 

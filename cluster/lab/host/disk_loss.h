@@ -1,5 +1,6 @@
 /* disk_loss: brings back a process whose folder is gone, old or a stranger's, as disk_case.h
- * decides. It deletes no log and no record, and lets no node vote that has lost its log.
+ * decides. It lets no node vote that has lost its log. It deletes no record, and no log but the
+ * one that an earlier loss has left in raft.old-copy.
  *
  * The process continues the count of starts of its witness (disk_witness.h), from which the ids of
  * calls and records are made, and gets the markers of node/base/wiped.h. An old folder keeps its

@@ -6,6 +6,11 @@
 #include "node/base/members.h"
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
+#include "node/runtime/os/state.h"
+
+#include <dirent.h>
+#include <limits.h>
+#include <unistd.h>
 
 #define TEXT_LEN (2 * WORKDIR_PATH_MAX)
 
@@ -198,7 +203,35 @@ static int check_misplaced(const struct cluster *c, const struct disk_plan *plan
     PROC_SET_EACH (id, misplaced) {
         tell_place(c, plan, id, owner_without(t, plan, id));
     }
-    outcome_advice("  next: ", "move each to where it belongs, and repeat the command");
+    outcome_advice("  next: ",
+                   "put each where it belongs (a swap needs a third name), and repeat the command");
+    return code;
+}
+
+/* `down` and `check` make a missing folder anew for its events. `mv away/pga proc/pga` then puts
+ * the folder inside that one. */
+static int check_nested(const struct cluster *c, const struct disk_plan *plan, struct proc_id id)
+{
+    char folder[TEXT_LEN];
+    const bool empty = disk_case_of(&plan->at[id.v].facts) == DISK_CASE_EMPTY;
+    DIR *dir = empty && !backend_of(c)->away ? opendir(folder_of(c, id, "", folder)) : NULL;
+    if (dir == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    int code = OUTCOME_DONE;
+    for (const struct dirent *e = NULL; code == OUTCOME_DONE && (e = readdir(dir)) != NULL;) {
+        char count[NAME_MAX + sizeof "/" STATE_COUNT_FILE];
+        snprintf(count, sizeof count, "%s/" STATE_COUNT_FILE, e->d_name);
+        if (e->d_name[0] != '.' && faccessat(dirfd(dir), count, F_OK, 0) == 0) {
+            code = outcome_error(
+                OUTCOME_DATA, "put the inner folder in place of the outer, and repeat the command",
+                "the folder of %s is empty, but a process's folder lies inside it, "
+                "at %s/%s. No folder was changed",
+                topology_name(&c->topology, id), folder, e->d_name);
+        }
+    }
+    closedir(dir);
     return code;
 }
 
@@ -229,6 +262,9 @@ int disk_plan_check(const struct cluster *c, const struct disk_plan *plan, uint6
     json_decref(marks);
 
     TRY(check_misplaced(c, plan, procs));
+    PROC_SET_EACH (id, procs) {
+        TRY(check_nested(c, plan, id));
+    }
     return check_stray_sides(c, plan, procs);
 }
 

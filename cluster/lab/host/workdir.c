@@ -31,6 +31,7 @@
 
 #define HASH_LEN  17
 #define MIB       (INT64_C(1) << 20)
+#define SPARED    "spared" /* see workdir_check_meant */
 #define DESTROYED ".destroyed"
 
 static int path_too_long(void)
@@ -517,6 +518,11 @@ int workdir_save(const struct cluster *c, bool up)
     if (err != ERR_OK) {
         return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
     }
+
+    if (up) {
+        workdir_path(c, path, sizeof path, SPARED);
+        (void)unlink(path);
+    }
     return OUTCOME_DONE;
 }
 
@@ -555,6 +561,32 @@ void workdir_remove(const char *path)
 }
 
 /* Rename the folder first, atomically, so that no later `up` can start from half-removed state. */
+int workdir_check_meant(const struct cluster *c)
+{
+    char path[WORKDIR_PATH_MAX];
+    workdir_path(c, path, sizeof path, SPARED);
+    if (access(path, F_OK) == 0) {
+        char next[ADVICE_MAX] = "rehome down --destroy --cluster";
+        (void)advice_add(next, sizeof next, c->name);
+        return outcome_error(OUTCOME_USAGE, next,
+                             "the last `down --destroy` was for another cluster than '%s', so name "
+                             "this one if you mean it. Nothing was changed",
+                             c->name);
+    }
+
+    struct workdir_names all = clusters(&c->workdir);
+    for (uint32_t i = 0; i < all.n; i++) {
+        char folder[WORKDIR_PATH_MAX - sizeof SPARED];
+        folder_of(&c->workdir, all.at[i], folder, sizeof folder);
+        snprintf(path, sizeof path, "%s/" SPARED, folder);
+        if (strcmp(all.at[i], c->name) != 0) {
+            err_ignore(workdir_write(path, "", 0), "a destroy must work on a full disk");
+        }
+    }
+    free(all.at);
+    return OUTCOME_DONE;
+}
+
 int workdir_destroy(const struct cluster *c)
 {
     char next[ADVICE_MAX] = "rm -r";

@@ -121,6 +121,10 @@ void workdir_sweep(const struct workdir *h);
 int64_t workdir_age_ms(const char *path);
 /* Remove a folder and all in it that can be removed. */
 void workdir_remove(const char *path);
+/* Call before a cluster is destroyed that the user has not named. A second `down --destroy` would
+ * choose the next cluster, so from now on the others are refused, until their next `up`. Prints any
+ * error. */
+MUST_CHECK int workdir_check_meant(const struct cluster *c);
 /* Remove the state of a cluster; prints an error if some of it cannot be removed. */
 MUST_CHECK int workdir_destroy(const struct cluster *c);
 /* Check that no cluster is up in this workdir; if one is, print an error with the advice `next`. */

@@ -11,17 +11,15 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* The nodes that have their own log, or may have it. One that a recovery or a restore has released
+/* The nodes that are known to lack their own log. One that a recovery or a restore has released
  * needs none: it starts with the carried state. */
-static uint64_t with_logs(const struct cluster *c, const struct disk_plan *plan)
+static uint64_t without_logs(const struct cluster *c, const struct disk_plan *plan)
 {
-    uint64_t nodes = design_nodes(&c->topology) & ~plan->lost;
+    uint64_t nodes = design_nodes(&c->topology) & plan->lost;
     PROC_SET_EACH (id, design_nodes(&c->topology)) {
-        if (plan->at[id.v].log_gone) {
-            nodes &= ~proc_set_of(id);
-        }
+        nodes |= plan->at[id.v].log_gone ? proc_set_of(id) : 0;
     }
-    return nodes | disk_loss_released(c);
+    return nodes & ~disk_loss_released(c);
 }
 
 static uint64_t in_state(const struct cluster_status *s, uint64_t procs,
@@ -34,26 +32,35 @@ static uint64_t in_state(const struct cluster_status *s, uint64_t procs,
     return found;
 }
 
-/* The node that answers, has its log, and knows the members best. An empty node knows only those of
- * the topology. */
-static struct proc_id best_answering(const struct cluster_status *s, uint64_t kept)
+static void tell_losses(const struct cluster *c, const struct disk_plan *plan, uint64_t nodes)
 {
-    return cluster_status_longest_log(s, in_state(s, kept, CLUSTER_STATUS_UP));
+    uint64_t copies = 0;
+    PROC_SET_EACH (id, nodes) {
+        const struct disk_look *look = &plan->at[id.v];
+        const char *loss = disk_look_loss(look);
+        if (loss == NULL) {
+            loss = look->log_gone ? "its log is gone" : "its log is damaged";
+        }
+        outcome_progress("  %s: %s", topology_name(&c->topology, id), loss);
+        copies |= look->log_in_place && disk_case_is_copy(look->facts.mark) ? proc_set_of(id) : 0;
+    }
+
+    if (copies == nodes && (design_nodes(&c->topology) & ~plan->lost) == 0) {
+        outcome_progress("  `up` goes back to a copy only if all nodes have their folders from the "
+                         "same `down`, and no side has the folder that it last left.");
+    }
 }
 
 /* `survivor`: the node to recover from; none if no log is left. */
 static int refuse(const struct cluster *c, const struct disk_plan *plan, struct members members,
-                  struct proc_id survivor, const char *effect)
+                  uint64_t kept, struct proc_id survivor, const char *effect)
 {
     const struct topology *t = &c->topology;
     char voters[MEMBERS_NAMES_LEN];
     const int code = outcome_error(OUTCOME_UNREACHABLE, NULL,
                                    "no majority of the voters (%s) has its log, so %s",
                                    members_names(t, members.voters, voters), effect);
-    PROC_SET_EACH (id, members.voters & ~with_logs(c, plan)) {
-        const char *loss = disk_look_loss(&plan->at[id.v]);
-        outcome_progress("  %s: %s", topology_name(t, id), loss != NULL ? loss : "its log is gone");
-    }
+    tell_losses(c, plan, members.voters & ~kept);
 
     outcome_advice("  next: ", "put the folders back, and repeat the command");
     if (proc_id_some(survivor)) {
@@ -68,52 +75,58 @@ static int refuse(const struct cluster *c, const struct disk_plan *plan, struct 
     return code;
 }
 
-/* Take the members from the newest log that can be read. */
-static int check_stored_majority(const struct cluster *c, const struct disk_plan *plan)
+/* Take the members from the newest log that can be read. A damaged or missing log counts only among
+ * the `doubted`: the copy of a running node's log may fail to load, and a start may mend a log. */
+static int check_stored_majority(const struct cluster *c, const struct disk_plan *plan,
+                                 uint64_t doubted)
 {
     struct stored_logs *logs = NULL;
     TRY(stored_logs_read(c, &logs));
     const struct members members =
         logs->newest.snapshot != NULL ? logs->newest.members : members_first(&c->topology);
     const struct proc_id survivor = stored_logs_best(logs);
+    const uint64_t failed = ~(logs->read | logs->empty | logs->unreadable | logs->unreached);
     stored_logs_free(&logs);
 
-    if (members_majority(members, with_logs(c, plan))) {
+    const uint64_t kept = ~(plan->lost | (failed & doubted)) | disk_loss_released(c);
+    if (members_majority(members, kept)) {
         return OUTCOME_DONE;
     }
-    return refuse(c, plan, members, survivor,
+    return refuse(c, plan, members, kept, survivor,
                   "a start could lose acknowledged writes. No folder was changed");
-}
-
-static bool has_lost_node(const struct cluster *c, const struct disk_plan *plan)
-{
-    return (plan->lost & design_nodes(&c->topology) & ~disk_loss_released(c)) != 0;
 }
 
 int admission_of_all(const struct cluster *c, const struct disk_plan *plan)
 {
     TRY(disk_plan_check(c, plan, proc_set_all(&c->topology)));
-    return has_lost_node(c, plan) ? check_stored_majority(c, plan) : OUTCOME_DONE;
+    if (without_logs(c, plan) == 0) {
+        return OUTCOME_DONE;
+    }
+    return check_stored_majority(c, plan, UINT64_MAX);
 }
 
 static int admit_some(const struct cluster *c, const struct cluster_status *s,
                       const struct disk_plan *plan, uint64_t procs)
 {
+    const uint64_t nodes = design_nodes(&c->topology);
+    const uint64_t without = without_logs(c, plan);
     TRY(disk_plan_check(c, plan, procs));
-    if ((procs & design_nodes(&c->topology)) == 0 || !has_lost_node(c, plan)) {
+    if ((procs & nodes) == 0 || without == 0) {
         return OUTCOME_DONE;
     }
 
-    /* Copying the logs takes long on other machines. If the node that answers has missed a change
-     * of the members, nothing is lost by that: the empty nodes still abstain. */
-    const uint64_t kept = with_logs(c, plan);
-    if (proc_id_some(best_answering(s, kept)) && members_majority(s->members, kept)) {
+    /* Copying the logs takes long on other machines, and those that answer are known to be sound. */
+    const uint64_t up = in_state(s, nodes, CLUSTER_STATUS_UP);
+    if (members_majority(s->members, up & ~without)) {
         return OUTCOME_DONE;
     }
 
+    /* The start of a node that has its log takes nothing away, and `heal` may be about to undo the
+     * damage of that log. */
+    const uint64_t down = in_state(s, nodes, CLUSTER_STATUS_DOWN);
     int lock = -1;
     TRY(cluster_run_lock(&c->workdir, &lock));
-    const int code = check_stored_majority(c, plan);
+    const int code = check_stored_majority(c, plan, (procs & without) != 0 ? down : 0);
     close(lock);
     return code;
 }
@@ -135,7 +148,7 @@ static int explain(const struct cluster *c, const struct cluster_status *s,
                    const struct disk_plan *plan, uint64_t abstaining)
 {
     const struct topology *t = &c->topology;
-    const uint64_t kept = with_logs(c, plan);
+    const uint64_t kept = design_nodes(t) & ~without_logs(c, plan);
     const uint64_t up = in_state(s, kept, CLUSTER_STATUS_UP);
     if (members_majority(s->members, up)) {
         return OUTCOME_DONE; /* they are electing a leader */
@@ -144,9 +157,9 @@ static int explain(const struct cluster *c, const struct cluster_status *s,
     /* If the known voters are too few, a node that is down may know of others. */
     const bool enough = members_majority(s->members, kept);
     const uint64_t awaited = (enough ? s->members.voters & kept : kept) & ~up;
-    const struct proc_id best = best_answering(s, kept);
+    const struct proc_id best = cluster_status_longest_log(s, up);
     if (awaited == 0) {
-        return refuse(c, plan, s->members, best, "none can lead");
+        return refuse(c, plan, s->members, kept, best, "none can lead");
     }
 
     char empty[MEMBERS_NAMES_LEN], absent[MEMBERS_NAMES_LEN], next[ADVICE_MAX];

@@ -28,6 +28,7 @@ struct reading {
     uint64_t accepted;         /* their logs count although they abstain, and hold nothing */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
+    bool takes_strays;
     struct stored_logs *logs;
 };
 
@@ -109,6 +110,7 @@ static void take(struct stored_logs *logs, struct proc_id id, struct raft_read *
 {
     logs->term = max(logs->term, log->current_term);
     logs->ends[id.v] = log->image.index;
+    logs->terms[id.v] = log->image.term;
     offer(logs, &log->image);
     raft_image_deinit(&log->image);
 }
@@ -143,6 +145,7 @@ static int count_carried(struct reading *r, struct proc_id id, const char *folde
         note_outdated(r, id, folder);
         r->logs->read |= proc_set_of(id);
         r->logs->ends[id.v] = r->carried.index;
+        r->logs->terms[id.v] = r->carried.term;
     } else {
         r->logs->empty |= proc_set_of(id);
     }
@@ -230,8 +233,20 @@ static int read_node(struct reading *r, struct proc_id id)
     return read_log(r, id, copy, folder);
 }
 
+static bool is_stray(const struct reading *r, struct proc_id id, const char *folder)
+{
+    char mark[START_MARK_LEN];
+    (void)state_marker_read(folder, START_MARK_FILE, mark, sizeof mark);
+
+    json_t *marks = start_mark_peek(r->cluster);
+    const enum start_mark age =
+        start_mark_judge(marks, topology_name(&r->cluster->topology, id), mark);
+    json_decref(marks);
+    return age == START_MARK_UNKNOWN || age == START_MARK_MISSING;
+}
+
 /* Load a log of a node that abstains, unless the carried state is newer or of another roster. */
-static int load_old(const struct reading *r, const char *copy, const char *name,
+static int load_old(const struct reading *r, struct proc_id id, const char *copy, const char *name,
                     struct raft_read *ret)
 {
     char folder[WORKDIR_PATH_MAX + sizeof WIPED_OLD_LOG];
@@ -242,6 +257,12 @@ static int load_old(const struct reading *r, const char *copy, const char *name,
     const bool fits = (err == ERR_OK || err == ERR_UNKNOWN) && stamp.roster == r->roster;
     if (!fits || !raft_disk_has_vote(folder)) {
         return OUTCOME_DONE;
+    }
+    if (is_stray(r, id, folder)) {
+        r->logs->stray |= proc_set_of(id);
+        if (!r->takes_strays) {
+            return OUTCOME_DONE;
+        }
     }
     TRY(load(r, copy, folder, ret));
 
@@ -262,8 +283,8 @@ static int read_old(struct reading *r, struct proc_id id)
     TRY(state_copy_take(r->cluster, id, files, copy));
 
     struct raft_read in_place = {.image.snapshot = NULL}, aside = in_place;
-    const int of_aside = load_old(r, copy, WIPED_OLD_LOG, &aside);
-    const int of_in_place = load_old(r, copy, FOLDER, &in_place);
+    const int of_aside = load_old(r, id, copy, WIPED_OLD_LOG, &aside);
+    const int of_in_place = load_old(r, id, copy, FOLDER, &in_place);
     const bool is_aside = is_newer(&aside.image, &in_place.image);
     struct raft_read *best = is_aside ? &aside : &in_place;
     if (best->image.snapshot == NULL) {
@@ -307,7 +328,13 @@ static int read_nodes(struct reading *r, uint64_t nodes)
     if (members_majority(r->logs->newest.members, r->logs->read & ~r->logs->abstaining)) {
         return OUTCOME_DONE;
     }
-    return read_each(r, r->logs->abstaining, read_old);
+    TRY(read_each(r, r->logs->abstaining, read_old));
+    if (proc_id_some(stored_logs_best(r->logs))) {
+        return OUTCOME_DONE;
+    }
+
+    r->takes_strays = true;
+    return read_each(r, r->logs->stray, read_old);
 }
 
 int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
@@ -365,8 +392,9 @@ struct proc_id stored_logs_best(const struct stored_logs *logs)
 {
     struct proc_id best = {0};
     PROC_SET_EACH (id, (logs->read & ~logs->abstaining) | logs->old) {
-        const bool member = members_of(logs->newest.members, id) != MEMBERSHIP_SPARE;
-        if (member && (!proc_id_some(best) || logs->ends[id.v] > logs->ends[best.v])) {
+        const struct raft_image its = {.term = logs->terms[id.v], .index = logs->ends[id.v]};
+        const struct raft_image so_far = {.term = logs->terms[best.v], .index = logs->ends[best.v]};
+        if (members_of(logs->newest.members, id) != MEMBERSHIP_SPARE && is_newer(&its, &so_far)) {
             best = id;
         }
     }

@@ -16,11 +16,13 @@ struct stored_logs {
     uint64_t generation;      /* likewise */
     struct registry_era carried;  /* how far the carried state has come, whether it counts or not */
     uint64_t ends[PROCS_MAX + 1]; /* by node that was read: the index of its last entry */
-    uint64_t read;                /* the nodes whose log was read */
-    uint64_t empty;               /* the nodes that have none, and would start without one */
-    uint64_t abstaining;          /* the nodes that have lost a disk, and not got the log since */
+    uint64_t terms[PROCS_MAX + 1]; /* and the term of that entry */
+    uint64_t read;                 /* the nodes whose log was read */
+    uint64_t empty;                /* the nodes that have none, and would start without one */
+    uint64_t abstaining;           /* the nodes that have lost a disk, and not got the log since */
     uint64_t old;   /* the nodes that abstain, and whose old log was read all the same */
     uint64_t aside; /* those of `old` whose best log is the one that was set aside */
+    uint64_t stray; /* the nodes whose old log is not known to be from this cluster's history */
     char why[PROCS_MAX + 1][STORED_LOGS_WHY_LEN]; /* by node: why it is in neither set */
 
     uint64_t outdated;                       /* the carried state would replace their logs */
@@ -33,8 +35,9 @@ struct stored_logs {
 
 /* Read what each node would start with: its own log, or the carried state if it has not installed
  * that yet. If those are no majority, also read the old logs of the nodes that abstain, which may
- * be the best that are left. Fails, and prints the error, only if the carried state cannot be read,
- * or if a copy cannot be written. */
+ * be the best that are left. A stray log counts only if there is no other: one from an abandoned
+ * future would pass for the newest. Fails, and prints the error, only if the carried state cannot
+ * be read, or if a copy cannot be written. */
 MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
 /* The same for some of the nodes. One that abstains and has no old log is read only if it is
  * `accepted`. */
@@ -45,7 +48,7 @@ void stored_logs_free(struct stored_logs **logs);
 /* Whether `newest` holds every committed entry: a majority of its voters were read, or no node has
  * a log that was not. */
 bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t);
-/* The member with the longest of the logs that were read, old or not; none if all are blank. */
+/* The member with the newest of the logs that were read, old or not; none if all are blank. */
 struct proc_id stored_logs_best(const struct stored_logs *logs);
 /* Why the logs of these nodes were not read: "sub1: its log is gone; sub2: …". */
 const char *stored_logs_reasons(const struct stored_logs *logs, const struct topology *t,
