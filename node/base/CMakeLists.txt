@@ -31,6 +31,7 @@ rehome_library(base PURE
         utf8.c
         vocabulary.c
         wall.c
+        whole.c
         ${plant})
 
 rehome_test(alarm USES base)
@@ -54,3 +55,4 @@ rehome_test(topology USES base)
 rehome_test(utf8 USES base)
 rehome_test(vocabulary USES base)
 rehome_test(wall USES base)
+rehome_test(whole USES base)

@@ -3,6 +3,7 @@
 #include "cluster/judge/figures/site_devices.h"
 #include "cluster/judge/figures/site_faults.h"
 #include "node/base/minmax.h"
+#include "node/base/whole.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -17,25 +18,56 @@ const char *site_procs_word(enum site_status status)
 
 /* -- Status. -- */
 
-/* What a running process lacks; NULL: nothing. */
+bool site_procs_is_linked(const struct site_life *life, uint64_t peers)
+{
+    PROC_SET_EACH (peer, peers) {
+        if (life->links[peer.v] > 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum whole_need lack_of(const struct site_state *s, struct proc_id id)
+{
+    const struct site_life *life = &s->procs[id.v].life;
+    struct whole_facts facts = {
+        .callmanager = life->callmanager,
+        .ctimanager = life->ctimanager,
+        .lease = life->lease,
+        .abstains = life->abstains,
+        .controller = site_procs_is_linked(life, design_kind(s->topology, PROC_ICM)),
+        .provider = life->provider,
+        .mds = life->mds,
+    };
+
+    PROC_SET_EACH (side, design_sides(s->topology, id)) {
+        facts.pair_active = facts.pair_active || s->procs[side.v].life.active;
+    }
+    return whole_lack(s->topology, s->members, id, &facts);
+}
+
+/* What keeps a running process from being whole; NULL: nothing. A side that is in charge is shown
+ * in its role, because it matters more who serves. */
 static const char *impairment(const struct site_state *s, struct proc_id id)
 {
-    const struct topology_proc *t = topology_proc_of(s->topology, id);
-    const struct site_life *life = &s->procs[id.v].life;
+    static const char *const lacks[WHOLE_NEEDS + 1] = {
+        [WHOLE_CALLMANAGER] = "no CallManager",
+        [WHOLE_CTIMANAGER] = "no CTI Manager",
+        [WHOLE_LOG] = "no vote yet",
+        [WHOLE_CONTROLLER] = "no controller",
+        [WHOLE_PROVIDER] = "no CTI Manager",
+        [WHOLE_ACTIVE_SIDE] = "no active side",
+        [WHOLE_PARTNER] = "disabled",
+    };
 
-    if (t->callmanager && !life->callmanager) {
-        return "no CallManager";
+    const struct site_life *life = &s->procs[id.v].life;
+    if ((life->active && life->provider) || life->mds == MDS_STATE_ISOLATED_ENABLED) {
+        return NULL;
     }
-    if ((t->ctimanager && !life->ctimanager) || (t->kind == PROC_PG && !life->provider)) {
-        return "no CTI Manager";
-    }
-    if (t->kind == PROC_NODE && !life->lease) {
-        return site_procs_no_lease(s->topology);
-    }
-    if (life->mds == MDS_STATE_ISOLATED_DISABLED) {
-        return "disabled";
-    }
-    return NULL;
+
+    const enum whole_need lack = lack_of(s, id);
+    return lack == WHOLE_LEASE ? site_procs_no_lease(s->topology) : lacks[lack];
 }
 
 static enum site_status role_of(const struct site_proc *p, enum proc_kind kind)
@@ -501,6 +533,9 @@ bool site_procs_take(struct site_state *s, const struct event *e)
     case EVENT_LEASE_LOST:
         s->procs[e->proc.v].life.lease = false;
         s->procs[e->proc.v].lease_lost_us = e->at.us;
+        return true;
+    case EVENT_ABSTAINS:
+        s->procs[e->proc.v].life.abstains = event_abstains_begins(e);
         return true;
     case EVENT_RAFT_STATE:
         take_raft_state(s, e);

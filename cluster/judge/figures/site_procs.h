@@ -26,6 +26,9 @@ const char *site_procs_word(enum site_status status);
 /* The reason for a process's status; may be empty. */
 const char *site_procs_why(const struct site_state *s, struct proc_id id);
 
+/* Whether the process has a link to one of these. */
+bool site_procs_is_linked(const struct site_life *life, uint64_t peers);
+
 /* What a view says of a node without a lease. An island needs none, so it lacks only the quorum. */
 static inline const char *site_procs_no_lease(const struct topology *t)
 {

@@ -121,7 +121,8 @@ static void forget_last_event(struct site_state *s)
 static bool is_only_about_raft(const struct site_state *s, const struct event *e)
 {
     const bool lease = e->kind == EVENT_LEASE_GOT || e->kind == EVENT_LEASE_LOST;
-    return e->kind == EVENT_RAFT_STATE || (lease && topology_has_islands(s->topology));
+    return e->kind == EVENT_RAFT_STATE || e->kind == EVENT_ABSTAINS ||
+           (lease && topology_has_islands(s->topology));
 }
 
 void site_state_take(struct site_state *s, const struct event *e)

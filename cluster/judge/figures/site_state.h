@@ -43,7 +43,7 @@ struct site_life {
     bool abandoned;               /* every link to it has gone down */
     uint8_t links[PROCS_MAX + 1]; /* that it has to each peer */
     uint64_t stalled;             /* the peers that do not acknowledge its messages */
-    bool callmanager, ctimanager, lease;
+    bool callmanager, ctimanager, lease, abstains;
     bool provider, active; /* of a PG side */
     struct proc_id side;   /* of a desktop server: the PG side that it serves; none: no service */
     uint32_t monitors;

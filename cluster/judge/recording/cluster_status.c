@@ -3,12 +3,15 @@
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/whole.h"
 #include "node/registry/registry_era.h"
 
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define NO_LEADER "there is no Raft leader"
 
 const char *cluster_status_state_word(enum cluster_status_state state)
 {
@@ -407,79 +410,69 @@ static bool is_one_cluster(const struct cluster_status *s, const struct topology
     return true;
 }
 
-static bool nodes_healthy(const struct cluster_status *s, const struct topology *t, char *why)
+static enum whole_need lack_of(const struct cluster_status *s, const struct topology *t,
+                               struct proc_id id)
 {
-    if (!is_one_cluster(s, t, why)) {
-        return false;
-    }
-
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct topology_proc *p = &t->procs[i];
-        const struct msg_op_node_status *n = &s->procs[i].node;
-        if (p->kind != PROC_NODE ||
-            cluster_status_spare(s, t, (struct proc_id){(uint16_t)(i + 1)})) {
-            continue;
-        }
-
-        if (p->callmanager && !n->callmanager) {
-            return not_healthy(why, "the CallManager of %s is down", p->name);
-        }
-        if (p->ctimanager && !n->ctimanager) {
-            return not_healthy(why, "the CTI Manager of %s is down", p->name);
-        }
-        if (!n->lease && !proc_id_some(s->leader) && !topology_has_islands(t)) {
-            break; /* the cause is named below */
-        }
-        if (!n->lease) {
-            return not_healthy(why, "%s %s", p->name,
-                               topology_has_islands(t) ? "is in an island without a quorum"
-                                                       : "has no lease");
-        }
-        if (n->abstains) {
-            return not_healthy(why, "%s has lost its disk, and does not vote yet", p->name);
-        }
-    }
-
-    if (!proc_id_some(s->leader)) {
-        return not_healthy(why, "there is no Raft leader");
-    }
-    return true;
+    const struct cluster_status_proc *p = &s->procs[id.v - 1];
+    const struct proc_id active = cluster_status_active(s, t, topology_proc_of(t, id)->pair);
+    const struct whole_facts facts = {
+        .callmanager = p->node.callmanager,
+        .ctimanager = p->node.ctimanager,
+        .lease = p->node.lease,
+        .abstains = p->node.abstains,
+        .controller = p->pg.controller_up,
+        .provider = p->pg.provider_up,
+        .lacks_monitors = p->pg.active && p->pg.monitors < p->pg.monitors_wanted,
+        .pair_active = proc_id_some(active),
+        .mds = (enum mds_state)p->icm.state,
+    };
+    return whole_lack(t, s->members, id, &facts);
 }
 
-static bool pgs_healthy(const struct cluster_status *s, const struct topology *t, char *why)
+static bool is_whole(const struct cluster_status *s, const struct topology *t, struct proc_id id,
+                     char *why)
 {
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        const struct topology_proc *p = &t->procs[i];
-        const struct msg_op_pg_status *g = &s->procs[i].pg;
-        if (p->kind != PROC_PG) {
-            continue;
-        }
+    const struct cluster_status_proc *p = &s->procs[id.v - 1];
+    const char *name = topology_name(t, id);
 
-        if (!g->controller_up) {
-            return not_healthy(why, "%s has no path to the central controller", p->name);
+    switch (lack_of(s, t, id)) {
+    case WHOLE_CALLMANAGER:
+        return not_healthy(why, "the CallManager of %s is down", name);
+    case WHOLE_CTIMANAGER:
+        return not_healthy(why, "the CTI Manager of %s is down", name);
+    case WHOLE_LEASE:
+        if (topology_has_islands(t)) {
+            return not_healthy(why, "%s is in an island without a quorum", name);
         }
-        if (!g->provider_up && !cluster_status_spare(s, t, p->ctimanager_node)) {
-            return not_healthy(why, "%s has no provider at its CTI Manager", p->name);
+        if (!proc_id_some(s->leader)) {
+            return not_healthy(why, NO_LEADER);
         }
-        if (g->active && g->monitors < g->monitors_wanted) {
-            return not_healthy(why, "%s has %u of %u monitors", p->name, g->monitors,
-                               g->monitors_wanted);
-        }
-        if (!proc_id_some(cluster_status_active(s, t, p->pair))) {
-            return not_healthy(why, "no side of PG pair %u is active", p->pair);
-        }
+        return not_healthy(why, "%s has no lease", name);
+    case WHOLE_LOG:
+        return not_healthy(why, "%s has lost its disk, and does not vote yet", name);
+    case WHOLE_CONTROLLER:
+        return not_healthy(why, "%s has no path to the central controller", name);
+    case WHOLE_PROVIDER:
+        return not_healthy(why, "%s has no provider at its CTI Manager", name);
+    case WHOLE_MONITORS:
+        return not_healthy(why, "%s has %u of %u monitors", name, p->pg.monitors,
+                           p->pg.monitors_wanted);
+    case WHOLE_ACTIVE_SIDE:
+        return not_healthy(why, "no side of PG pair %u is active", topology_proc_of(t, id)->pair);
+    case WHOLE_PARTNER:
+        return not_healthy(why, "%s is %s", name, mds_state_text((enum mds_state)p->icm.state));
+    case WHOLE_NEEDS:
+        return true;
     }
-    return true;
+    UNREACHABLE("each need has its words");
 }
 
-/* Duplex controller sides must be paired. A simplex controller has no MDS state. */
-static bool controllers_healthy(const struct cluster_status *s, const struct topology *t, char *why)
+static bool are_whole(const struct cluster_status *s, const struct topology *t, enum proc_kind kind,
+                      char *why)
 {
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        enum mds_state state = (enum mds_state)s->procs[i].icm.state;
-        if (t->procs[i].kind == PROC_ICM && state != MDS_STATE_NONE &&
-            state != MDS_STATE_PAIRED_ENABLED && state != MDS_STATE_PAIRED_DISABLED) {
-            return not_healthy(why, "%s is %s", t->procs[i].name, mds_state_text(state));
+    PROC_SET_EACH (id, design_kind(t, kind)) {
+        if (!is_whole(s, t, id, why)) {
+            return false;
         }
     }
     return true;
@@ -500,8 +493,14 @@ bool cluster_status_healthy(const struct cluster_status *s, const struct topolog
                             char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     ret_why[0] = '\0';
-    if (!processes_healthy(s, t, ret_why) || !nodes_healthy(s, t, ret_why) ||
-        !pgs_healthy(s, t, ret_why) || !controllers_healthy(s, t, ret_why)) {
+    if (!processes_healthy(s, t, ret_why) || !is_one_cluster(s, t, ret_why) ||
+        !are_whole(s, t, PROC_NODE, ret_why)) {
+        return false;
+    }
+    if (!proc_id_some(s->leader)) {
+        return not_healthy(ret_why, NO_LEADER);
+    }
+    if (!are_whole(s, t, PROC_PG, ret_why) || !are_whole(s, t, PROC_ICM, ret_why)) {
         return false;
     }
 

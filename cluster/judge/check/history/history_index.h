@@ -46,7 +46,7 @@ void history_index_free(struct history_index *index);
 #define EVENTS_EACH(e, row)      KEY_INDEX_EACH(struct event, e, row, key_index_take_first)
 #define EVENTS_EACH_BACK(e, row) KEY_INDEX_EACH(struct event, e, row, key_index_take_last)
 #define LEGS_EACH(leg, row)      KEY_INDEX_EACH(struct history_leg, leg, row, key_index_take_first)
-#define ROWS_EACH(record, row)   KEY_INDEX_EACH(struct history_row, record, row, key_index_take_first)
+#define ROWS_EACH(r, row)        KEY_INDEX_EACH(struct history_row, r, row, key_index_take_first)
 
 struct key_index_row history_call_events(const struct history *h, struct call_id call);
 struct key_index_row history_device_events(const struct history *h, struct device_id device);

@@ -1,7 +1,7 @@
 /* key_index: finds the items of one key (a call, device or agent) in a list without a full scan.
  *
  * The list must not change or move. The positions of a key's items are in one row (a hash bucket),
- * in list order. Keys may share a row; the functions that take items from it skip the other keys. */
+ * in list order. Keys may share a row; the iterator skips the items of other keys. */
 #ifndef CLUSTER_JUDGE_CHECK_HISTORY_KEY_INDEX_H
 #define CLUSTER_JUDGE_CHECK_HISTORY_KEY_INDEX_H
 

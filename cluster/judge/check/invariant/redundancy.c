@@ -6,41 +6,32 @@
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/whole.h"
 #include "proto/msg.h"
 
 #include <string.h>
 
-/* What a whole server has. From NEED_LEASE on, that takes a link to another server. */
-enum need {
-    NEED_CALLMANAGER,
-    NEED_CTIMANAGER,
-    NEED_VOTE,
-    NEED_LEASE,
-    NEED_LOG,
-    NEED_CONTROLLER,
-    NEED_PROVIDER,
-    NEED_MONITORS,
-    NEED_ACTIVE_SIDE,
-    NEED_PARTNER,
-    NEEDS
-};
+/* Beside the needs of whole.h, a voter that a fault has removed must vote again. */
+enum { NEED_VOTE = WHOLE_NEEDS, NEEDS };
 
 static const char *const lack_texts[NEEDS] = {
-    [NEED_CALLMANAGER] = "had no CallManager",
-    [NEED_CTIMANAGER] = "had no CTI Manager",
+    [WHOLE_CALLMANAGER] = "had no CallManager",
+    [WHOLE_CTIMANAGER] = "had no CTI Manager",
     [NEED_VOTE] = "was added again, and was no voter",
-    [NEED_LEASE] = "had no lease",
-    [NEED_LOG] = "had lost its log, and did not vote yet",
-    [NEED_CONTROLLER] = "had no path to the central controller",
-    [NEED_PROVIDER] = "had no provider at its CTI Manager",
-    [NEED_MONITORS] = "lacked some of its monitors",
-    [NEED_ACTIVE_SIDE] = "had no active side in its pair",
-    [NEED_PARTNER] = "was not paired with the other controller side"};
+    [WHOLE_LEASE] = "had no lease",
+    [WHOLE_LOG] = "had lost its log, and did not vote yet",
+    [WHOLE_CONTROLLER] = "had no path to the central controller",
+    [WHOLE_PROVIDER] = "had no provider at its CTI Manager",
+    [WHOLE_MONITORS] = "lacked some of its monitors",
+    [WHOLE_ACTIVE_SIDE] = "had no active side in its pair",
+    [WHOLE_PARTNER] = "was not paired with the other controller side"};
 
 struct server {
+    struct whole_facts facts;
     uint32_t had, lacks; /* a bit for each need; only one that was met before can come back */
     int64_t since_us[NEEDS];
-    uint64_t controllers;   /* to which a PG side has a path */
+    const char *excuses[NEEDS]; /* why a lack was not judged, so far; else NULL */
+    uint64_t controllers;       /* to which a PG side has a path */
     uint32_t voters_before; /* how many the cluster had when a fault removed this voter; else 0 */
     const struct event *members; /* by a node's log; NULL if it has named none since its start */
 };
@@ -52,7 +43,8 @@ struct watch {
     uint64_t active;      /* PG sides */
     int64_t link_lost_us; /* the last time that any process lost a link */
     struct check_example late;
-    enum need late_need;
+    unsigned late_need;
+    struct cases *cases; /* each lack is one */
 };
 
 /* -- When a server must be whole. -- */
@@ -88,32 +80,37 @@ static bool is_catching_up(const struct history *h, struct proc_id node, int64_t
     return false;
 }
 
-/* Whether the site's design lets the server meet its need in from..due. A spare serves nobody, and
- * neither does its CTI Manager. Voters that have lost their disks may wait for an operator. */
-static bool is_owed(const struct watch *w, struct proc_id id, enum need need, int64_t from,
-                    int64_t due)
+/* Whether the site's design asks for the need. */
+static bool is_needed(const struct watch *w, struct proc_id id, unsigned need)
 {
-    const struct history *h = w->h;
-    const struct topology_proc *p = topology_proc_of(h->topology, id);
-    if (!expected_service_is_promised(h, due) || !has_leader(h, from + (due - from) / 2) ||
-        !has_leader(h, due)) {
-        return false;
-    }
-
-    const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
-    const bool needs_log = need == NEED_VOTE || need == NEED_LOG || need == NEED_PROVIDER;
-    if (needs_log &&
-        (is_catching_up(h, node, due) || is_catching_up(h, node, due - TOLERANCE_APPLY_US))) {
-        return false; /* a promotion that follows the catch-up takes some round trips more */
-    }
-
     if (need == NEED_VOTE) {
         return members_count(w->members.voters) < w->servers[id.v].voters_before;
     }
-    if (need == NEED_CONTROLLER || need == NEED_PARTNER) {
-        return true;
+    return (whole_needs(w->h->topology, w->members, id) & WHOLE_BIT(need)) != 0;
+}
+
+/* Why the server could not meet its need in from..due, although no fault was in place; or NULL. */
+static const char *excuse_of(const struct history *h, struct proc_id id, unsigned need,
+                             int64_t from, int64_t due)
+{
+    if (!expected_service_is_promised(h, due)) {
+        return cases_reason(EXCUSE_UNLOGGED);
     }
-    return members_of(w->members, node) != MEMBERSHIP_SPARE;
+
+    /* Voters that have lost their disks may wait for an operator. */
+    if (!has_leader(h, from + (due - from) / 2) || !has_leader(h, due)) {
+        return "a server was not whole while Raft had no leader";
+    }
+
+    /* A promotion that follows the catch-up takes some round trips more. */
+    const struct topology_proc *p = topology_proc_of(h->topology, id);
+    const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
+    const bool needs_log = need == NEED_VOTE || need == WHOLE_LOG || need == WHOLE_PROVIDER;
+    if (needs_log &&
+        (is_catching_up(h, node, due) || is_catching_up(h, node, due - TOLERANCE_APPLY_US))) {
+        return "a server was not whole while its node was catching up";
+    }
+    return NULL;
 }
 
 /* When the faults that are in place in from..due are undone; `from` if there is none. A removed
@@ -126,58 +123,95 @@ static int64_t undone_us(const struct watch *w, struct proc_id id, int64_t from,
         own &= ~(uint32_t)DISTURBANCE_REMOVED;
     }
 
-    if (history_meddled(h, from, due) ||
-        standstill_longest_us(h, from, due) >= h->topology->timers.raft_election.us) {
-        return due;
-    }
     return max(disturbance_undone_us(h, ~proc_set_of(id), DISTURBANCE_ANY, from, due),
                disturbance_undone_us(h, proc_set_of(id), own, from, due));
 }
 
 /* From when a lack is timed. A link that is lost far from any fault may have been cut by another
  * tool, such as the user's firewall, so that lack is timed only from the next fault. */
-static int64_t timed_from(const struct watch *w, enum need need, int64_t since)
+static int64_t timed_from(const struct watch *w, unsigned need, int64_t since)
 {
     const struct history *h = w->h;
     const int64_t before = since - h->topology->timers.live_bound.us;
-    if (need < NEED_LEASE || w->link_lost_us < before ||
+    if (need < WHOLE_LEASE || need == NEED_VOTE || w->link_lost_us < before ||
         disturbance_in(h, DISTURBANCE_ALL_PROCS, DISTURBANCE_ANY, before, since)) {
         return since;
     }
     return disturbance_next_change_us(h, since);
 }
 
+/* Why the bound of a lack begins anew at `due`, although it is no fault; or NULL. */
+static const char *interruption_of(const struct history *h, int64_t from, int64_t due)
+{
+    if (history_meddled(h, from, due)) {
+        return cases_reason(EXCUSE_OUTSIDER);
+    }
+    if (standstill_longest_us(h, from, due) >= h->topology->timers.raft_election.us) {
+        return "a server was not whole while the machine stood still";
+    }
+    return NULL;
+}
+
 /* Judge a lack that lasted up to `until`: it may not span a whole bound without a fault. */
-static void judge_lack(struct watch *w, struct proc_id id, enum need need, int64_t until)
+static void judge_lack(struct watch *w, struct proc_id id, unsigned need, int64_t until)
 {
     const struct history *h = w->h;
+    struct server *s = &w->servers[id.v];
     const int64_t bound_us = h->topology->timers.live_bound.us;
-    int64_t from = timed_from(w, need, w->servers[id.v].since_us[need]);
+    const int64_t first = max(s->since_us[need], max(history_fault(h)->from, h->begin_us));
+    int64_t from = max(first, timed_from(w, need, s->since_us[need]));
+    if (!is_needed(w, id, need)) {
+        return;
+    }
+    if (min(from, until) - first > bound_us) {
+        s->excuses[need] = "a server lost a link far from any fault";
+    }
 
-    for (from = max(from, max(history_fault(h)->from, h->begin_us)); from < until - bound_us;) {
+    while (from < until - bound_us) {
         const int64_t due = from + bound_us + standstill_us(h, from, from + bound_us);
         if (due >= until) {
             return;
         }
 
-        const int64_t undone = undone_us(w, id, from, due);
+        const char *excuse = interruption_of(h, from, due);
+        const int64_t undone = excuse != NULL ? due : undone_us(w, id, from, due);
         if (undone > from) {
             from = undone;
-        } else if (history_covers(h, due) && is_owed(w, id, need, from, due)) {
-            if (check_note(&w->late, (struct check_example){.at_us = due, .proc = id})) {
-                w->late_need = need;
-            }
-            return;
         } else {
+            excuse = excuse_of(h, id, need, from, due);
+            if (excuse == NULL && history_covers(h, due)) {
+                if (check_note(&w->late, (struct check_example){.at_us = due, .proc = id})) {
+                    w->late_need = need;
+                }
+                return;
+            }
+
             /* Nothing changes before the next event. */
             from = max(due, h->events[min(history_from(h, due), h->events_n - 1)].at.us);
+        }
+
+        if (excuse != NULL) {
+            s->excuses[need] = excuse;
         }
     }
 }
 
+/* Count a lack that is over at `at`. One that ended before the first fault is no case. */
+static void count_lack(struct watch *w, struct proc_id id, unsigned need, int64_t at)
+{
+    struct server *s = &w->servers[id.v];
+    const bool is_case = s->excuses[need] != NULL || is_needed(w, id, need);
+
+    if (is_case && at > history_fault(w->h)->from && history_covers(w->h, at)) {
+        w->cases->judged += s->excuses[need] == NULL;
+        cases_excuse(w->cases, s->excuses[need] != NULL, s->excuses[need]);
+    }
+    s->excuses[need] = NULL;
+}
+
 /* -- What each server lacks. -- */
 
-static void set_met(struct watch *w, struct proc_id id, enum need need, bool met, int64_t at)
+static void set_met(struct watch *w, struct proc_id id, unsigned need, bool met, int64_t at)
 {
     struct server *s = &w->servers[id.v];
     const uint32_t bit = 1u << need;
@@ -188,6 +222,7 @@ static void set_met(struct watch *w, struct proc_id id, enum need need, bool met
 
     if (met && (s->lacks & bit) != 0) {
         judge_lack(w, id, need, at);
+        count_lack(w, id, need, at);
         s->lacks &= ~bit;
     } else if (!met && (s->had & ~s->lacks & bit) != 0) {
         s->since_us[need] = at;
@@ -199,7 +234,7 @@ static void set_met(struct watch *w, struct proc_id id, enum need need, bool met
 static void judge_all(struct watch *w, int64_t at)
 {
     PROC_SET_EACH (id, proc_set_all(w->h->topology)) {
-        for (enum need need = 0; need < NEEDS; need++) {
+        for (unsigned need = 0; need < NEEDS; need++) {
             if ((w->servers[id.v].lacks & 1u << need) != 0) {
                 judge_lack(w, id, need, at);
                 w->servers[id.v].since_us[need] = at;
@@ -208,35 +243,36 @@ static void judge_all(struct watch *w, int64_t at)
     }
 }
 
+/* Bring the server's lacks up to date with its facts. */
+static void review(struct watch *w, struct proc_id id, int64_t at)
+{
+    const uint32_t met = whole_met(&w->servers[id.v].facts);
+    for (unsigned need = 0; need < WHOLE_NEEDS; need++) {
+        set_met(w, id, need, (met & WHOLE_BIT(need)) != 0, at);
+    }
+}
+
 static void set_active(struct watch *w, struct proc_id side, bool active, int64_t at)
 {
     const uint64_t pair = design_sides(w->h->topology, side);
+    struct whole_facts *facts = &w->servers[side.v].facts;
     w->active = active ? w->active | proc_set_of(side) : w->active & ~proc_set_of(side);
+    facts->lacks_monitors = facts->lacks_monitors && active;
 
     PROC_SET_EACH (id, pair) {
-        set_met(w, id, NEED_ACTIVE_SIDE, (w->active & pair) != 0, at);
-    }
-    if (!active) {
-        set_met(w, side, NEED_MONITORS, true, at);
+        w->servers[id.v].facts.pair_active = (w->active & pair) != 0;
+        review(w, id, at);
     }
 }
 
 static void take_start(struct watch *w, const struct event *e)
 {
-    const struct topology_proc *p = topology_proc_of(w->h->topology, e->proc);
-    const bool node = p->kind == PROC_NODE;
+    struct server *s = &w->servers[e->proc.v];
     const bool duplex = members_count(design_kind(w->h->topology, PROC_ICM)) > 1;
 
-    set_met(w, e->proc, NEED_CALLMANAGER, !node || !p->callmanager, e->at.us);
-    set_met(w, e->proc, NEED_CTIMANAGER, !node || !p->ctimanager, e->at.us);
-    set_met(w, e->proc, NEED_LEASE, !node, e->at.us);
-    set_met(w, e->proc, NEED_LOG, true, e->at.us); /* until it says that it abstains */
-    set_met(w, e->proc, NEED_PARTNER, p->kind != PROC_ICM || !duplex, e->at.us);
-
-    if (p->kind == PROC_PG) {
-        w->servers[e->proc.v].controllers = 0;
-        set_met(w, e->proc, NEED_CONTROLLER, false, e->at.us);
-        set_met(w, e->proc, NEED_PROVIDER, false, e->at.us);
+    s->facts = (struct whole_facts){.mds = duplex ? MDS_STATE_ISOLATED_DISABLED : MDS_STATE_NONE};
+    s->controllers = 0;
+    if (history_kind(w->h, e->proc) == PROC_PG) {
         set_active(w, e->proc, false, e->at.us);
     }
 }
@@ -256,7 +292,7 @@ static void take_link(struct watch *w, const struct event *e)
     if (e->kind == EVENT_LINK_UP) {
         s->controllers |= proc_set_of(e->peer);
     }
-    set_met(w, e->proc, NEED_CONTROLLER, s->controllers != 0, e->at.us);
+    s->facts.controller = s->controllers != 0;
 }
 
 /* The members by the newest entry that a log still has. One that was never committed may be
@@ -311,68 +347,86 @@ static void take_fault(struct watch *w, const struct event *e)
     }
 }
 
-static bool is_paired(const struct event *e)
+/* Returns whether the event tells a fact about its server. */
+static bool take_fact(struct watch *w, const struct event *e)
 {
-    const enum mds_state state = event_mds_state_state(e);
-    return state == MDS_STATE_PAIRED_ENABLED || state == MDS_STATE_PAIRED_DISABLED;
+    struct whole_facts *facts = &w->servers[e->proc.v].facts;
+
+    switch ((int)e->kind) {
+    case EVENT_PROCESS_START:
+        take_start(w, e);
+        return true;
+    case EVENT_SERVICE_START:
+    case EVENT_SERVICE_STOP:
+    case EVENT_SERVICE_CRASH:
+        if (fault_service(e->text) == SERVICE_CTIMANAGER) {
+            facts->ctimanager = e->kind == EVENT_SERVICE_START;
+        } else {
+            facts->callmanager = e->kind == EVENT_SERVICE_START;
+        }
+        return true;
+    case EVENT_LEASE_GOT:
+    case EVENT_LEASE_LOST:
+        facts->lease = e->kind == EVENT_LEASE_GOT;
+        return true;
+    case EVENT_ABSTAINS:
+        facts->abstains = event_abstains_begins(e);
+        return true;
+    case EVENT_LINK_UP:
+    case EVENT_LINK_DOWN:
+        take_link(w, e);
+        return true;
+    case EVENT_PROVIDER_UP:
+    case EVENT_PROVIDER_DOWN:
+        facts->provider = e->kind == EVENT_PROVIDER_UP;
+        facts->lacks_monitors = false;
+        return true;
+    case EVENT_MONITORS:
+        facts->lacks_monitors = event_monitors_confirmed(e) < event_monitors_wanted(e);
+        return true;
+    case EVENT_PG_ACTIVE:
+    case EVENT_PG_STANDBY:
+        set_active(w, e->proc, e->kind == EVENT_PG_ACTIVE, e->at.us);
+        return true;
+    case EVENT_MDS_STATE:
+        facts->mds = event_mds_state_state(e);
+        return true;
+    default:
+        return false;
+    }
 }
 
 static void take(struct watch *w, const struct event *e)
 {
-    const int64_t at = e->at.us;
-    switch ((int)e->kind) {
-    case EVENT_PROCESS_START:
-        take_start(w, e);
+    if (take_fact(w, e)) {
+        review(w, e->proc, e->at.us);
+    }
+    if (e->kind == EVENT_PROCESS_START || e->kind == EVENT_RAFT_MEMBERS) {
         take_members(w, e);
-        break;
-    case EVENT_SERVICE_START:
-    case EVENT_SERVICE_STOP:
-    case EVENT_SERVICE_CRASH:
-        set_met(w, e->proc,
-                fault_service(e->text) == SERVICE_CTIMANAGER ? NEED_CTIMANAGER : NEED_CALLMANAGER,
-                e->kind == EVENT_SERVICE_START, at);
-        break;
-    case EVENT_LEASE_GOT:
-    case EVENT_LEASE_LOST:
-        set_met(w, e->proc, NEED_LEASE, e->kind == EVENT_LEASE_GOT, at);
-        break;
-    case EVENT_ABSTAINS:
-        set_met(w, e->proc, NEED_LOG,
-                history_kind(w->h, e->proc) != PROC_NODE || !event_abstains_begins(e), at);
-        break;
-    case EVENT_RAFT_MEMBERS:
-        take_members(w, e);
-        break;
-    case EVENT_LINK_UP:
-    case EVENT_LINK_DOWN:
-        take_link(w, e);
-        break;
-    case EVENT_PROVIDER_UP:
-    case EVENT_PROVIDER_DOWN:
-        set_met(w, e->proc, NEED_PROVIDER, e->kind == EVENT_PROVIDER_UP, at);
-        set_met(w, e->proc, NEED_MONITORS, true, at);
-        break;
-    case EVENT_MONITORS:
-        set_met(w, e->proc, NEED_MONITORS, event_monitors_confirmed(e) >= event_monitors_wanted(e),
-                at);
-        break;
-    case EVENT_PG_ACTIVE:
-    case EVENT_PG_STANDBY:
-        set_active(w, e->proc, e->kind == EVENT_PG_ACTIVE, at);
-        break;
-    case EVENT_MDS_STATE:
-        set_met(w, e->proc, NEED_PARTNER, is_paired(e), at);
-        break;
-    default:
-        break;
+    }
+}
+
+/* Judge and count the lacks that remain at the end. */
+static void finish(struct watch *w)
+{
+    PROC_SET_EACH (id, proc_set_all(w->h->topology)) {
+        for (unsigned need = 0; need < NEEDS; need++) {
+            set_met(w, id, need, true, w->h->end_us);
+        }
     }
 }
 
 bool redundancy_report(const struct history *h, struct check_result *ret)
 {
-    struct watch w = {.h = h, .members = members_first(h->topology), .link_lost_us = INT64_MIN};
+    struct watch w = {.h = h,
+                      .members = members_first(h->topology),
+                      .link_lost_us = INT64_MIN,
+                      .cases = &ret->cases};
+
+    /* The missing event may be the one that made a server whole. */
     if (h->gaps > 0) {
-        return false; /* the missing event may be the one that made a server whole */
+        (void)cases_skip(&ret->cases, EXCUSE_UNLOGGED);
+        return false;
     }
 
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
@@ -382,7 +436,7 @@ bool redundancy_report(const struct history *h, struct check_result *ret)
             take(&w, e);
         }
     }
-    judge_all(&w, h->end_us);
+    finish(&w);
 
     if (!proc_id_some(w.late.proc)) {
         return false;

@@ -1,8 +1,8 @@
 /* expect: whether a leg is due a call record, and by when, from the fleet's log and the times of
  * the faults.
  *
- * A leg at an agent's phone is always due one. A caller is due one at a route point, unless the call
- * went on to an agent or never arrived. */
+ * A leg at an agent's phone is always due one. A caller is due one at a route point, unless the
+ * call went on to an agent or never arrived. */
 #ifndef CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_H
 #define CLUSTER_JUDGE_CHECK_LEDGER_EXPECT_H
 
@@ -32,7 +32,7 @@ int64_t expect_idle_us(const struct history *h, const struct history_leg *leg);
 int64_t expect_wrapup_left_us(const struct history *h, const struct history_leg *leg);
 /* The longest time that a process needs to detect a failed peer by missed heartbeats. */
 int64_t expect_detection_us(const struct history *h);
-/* Describe the last visit to the route point of a leg that dialled it, from a gateway or a phone. */
+/* Describe the last visit to the route point of a leg that dialled it. */
 struct expect_leg expect_at_point(const struct history *h, const struct history_leg *leg,
                                   uint32_t pair, struct device_id point);
 /* Whether a fault on the way of the leg, or a switch of its pair, may have affected it. */

@@ -8,8 +8,8 @@
  *   unseen       no record, rightly: no PG side was active during the leg, or every side that
  *                tracked it died
  *   lost         no record, and no fault that explains it; or a PG side missed the leg
- *                (missed_legs.h), tracked it and wrote no record (tracked_legs.h), or wrote one that
- *                no logger has (custody.h)
+ *                (missed_legs.h), tracked it and wrote no record (tracked_legs.h), or wrote one
+ *                that no logger has (custody.h)
  *   duplicate    a record that no side owed (tracked_legs.h), one too many (surplus.h), or the same
  *                record twice (duplicates.h)
  *   unexplained  a record that belongs to no leg, one that was not stored as it was written, or one

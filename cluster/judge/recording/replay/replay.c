@@ -1,6 +1,7 @@
 #include "cluster/judge/recording/replay/replay.h"
 
 #include "cluster/judge/check/history/island_claims.h"
+#include "cluster/judge/figures/site_procs.h"
 #include "cluster/judge/figures/site_service.h"
 #include "cluster/judge/recording/replay/replay_legs.h"
 #include "cluster/judge/recording/replay/replay_registry.h"
@@ -118,6 +119,7 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     n->callmanager = life->callmanager;
     n->ctimanager = life->ctimanager;
     n->lease = life->lease;
+    n->abstains = life->abstains;
 
     n->devices = topology_devices(r->topology);
     for (uint32_t v = 1; v <= n->devices; v++) {
@@ -139,16 +141,6 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     }
 }
 
-static bool is_linked(const struct site_life *life, uint64_t peers)
-{
-    PROC_SET_EACH (peer, peers) {
-        if (life->links[peer.v] > 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void fill_pg(const struct replay *r, struct proc_id proc, struct msg_op_pg_status *g)
 {
     const struct topology *t = r->topology;
@@ -158,8 +150,8 @@ static void fill_pg(const struct replay *r, struct proc_id proc, struct msg_op_p
     g->active = life->active;
     g->epoch = r->site.procs[proc.v].pg_epoch;
     g->provider_up = life->provider;
-    g->controller_up = is_linked(life, design_kind(t, PROC_ICM));
-    g->peer_up = is_linked(life, design_pair(t, pair));
+    g->controller_up = site_procs_is_linked(life, design_kind(t, PROC_ICM));
+    g->peer_up = site_procs_is_linked(life, design_pair(t, pair));
     g->monitors = life->monitors;
 
     for (uint32_t i = 0; i < t->dialled_n; i++) {

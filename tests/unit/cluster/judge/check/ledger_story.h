@@ -1,7 +1,7 @@
 /* ledger_story: tells the history of one call, step by step, and prints its ledger.
  *
  * The site is that of good_run.h, without its fault. pga is active, and pgb is its standby. The
- * caller dials 80001 from a gateway, and the agent is 5007. All times are in ms from the dialling. */
+ * caller dials 80001 from a gateway, and the agent is 5007. Times are in ms from the dialling. */
 #ifndef TESTS_UNIT_CLUSTER_JUDGE_CHECK_LEDGER_STORY_H
 #define TESTS_UNIT_CLUSTER_JUDGE_CHECK_LEDGER_STORY_H
 

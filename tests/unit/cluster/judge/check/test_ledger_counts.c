@@ -10,7 +10,7 @@ static void pub_hangs_meanwhile(void)
     fault(GOOD_PUB, "hang", -1000, 30000);
 }
 
-/* The caller waits for 1 s, and then talks to the agent until 9 s. Returns pga's leg at the phone. */
+/* The caller waits for 1 s, and then talks until 9 s. Returns pga's leg at the phone. */
 static struct tracked answered_call(struct tracked *ret_queue)
 {
     caller_dials();

@@ -81,6 +81,25 @@ static void expect(const char *words)
     }
 }
 
+/* Nobody was late, but this reason excused something. */
+static void expect_excuse(const char *words)
+{
+    expect(NULL);
+    assert_non_null(cases_main_reason(&result.cases));
+    assert_non_null(strstr(cases_main_reason(&result.cases)->why, words));
+}
+
+TEST(test_redundancy__each_lack_is_one_case)
+{
+    begin();
+    sub2_returns_without_callmanager();
+    service_starts("callmanager", 22 * S);
+
+    expect(NULL);
+    assert_int_equal(result.cases.judged, 3); /* its two services, and its lease */
+    assert_int_equal(cases_excused(&result.cases), 0);
+}
+
 TEST(test_redundancy__a_restarted_backup_must_serve_within_the_bound)
 {
     for (int64_t at = 29 * S; at <= 31 * S; at += 2 * S) {
@@ -112,7 +131,11 @@ TEST(test_redundancy__a_provider_may_wait_only_for_a_node_that_is_applying_a_bac
                     at / S - nodes[i].behind_s;
             }
         }
-        expect(nodes[i].late ? "pgb had no provider" : NULL);
+        if (nodes[i].late) {
+            expect("pgb had no provider");
+        } else {
+            expect_excuse("catching up");
+        }
     }
 }
 
@@ -267,7 +290,7 @@ TEST(test_redundancy__far_from_a_fault_only_a_lost_link_explains_a_lack)
     expect("pgb had no provider");
 
     logs(EVENT_LINK_DOWN, GOOD_PGB, "jtapi", 40 * S)->peer = GOOD_SUB2;
-    expect(NULL);
+    expect_excuse("lost a link");
 }
 
 TEST(test_redundancy__nothing_is_owed_without_a_leader_or_by_an_old_release_or_with_gaps)
@@ -283,6 +306,6 @@ TEST(test_redundancy__nothing_is_owed_without_a_leader_or_by_an_old_release_or_w
             logs(EVENT_SERVICE_START, GOOD_SUB1, "callmanager", S)->value2 = 1;
         }
         good.gaps = c == GAPS;
-        expect(NULL);
+        expect_excuse(c == NO_LEADER ? "no leader" : "lacks the events");
     }
 }

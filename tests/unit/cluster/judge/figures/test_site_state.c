@@ -2,6 +2,7 @@
 
 #include "cluster/judge/figures/routing_pause.h"
 #include "cluster/judge/figures/site_outage.h"
+#include "cluster/judge/figures/site_procs.h"
 #include "cluster/judge/figures/site_service.h"
 #include "node/base/directory.h"
 #include "tests/unit/support/small.h"
@@ -104,6 +105,21 @@ static int tear_down(void **state)
     (void)state;
     site_state_deinit(&s);
     return 0;
+}
+
+TEST_WITH(test_site_state__a_server_that_is_not_whole_is_impaired_unless_it_is_in_charge, set_up,
+          tear_down)
+{
+    happens(SUB2, (struct event){.kind = EVENT_ABSTAINS, .value = 1});
+    assert_int_equal(s.procs[SUB2].status, SITE_IMPAIRED);
+    assert_string_equal(site_procs_why(&s, (struct proc_id){SUB2}), "no vote yet");
+    assert_string_equal(site_procs_why(&s, (struct proc_id){PGB}), "no controller");
+    assert_int_equal(s.procs[PGA].status, SITE_ACTIVE);
+
+    happens(SUB2, (struct event){.kind = EVENT_ABSTAINS, .value = 0});
+    happens(PGB, (struct event){.kind = EVENT_LINK_UP, .peer.v = ICMA});
+    assert_int_equal(s.procs[SUB2].status, SITE_FOLLOWER);
+    assert_int_equal(s.procs[PGB].status, SITE_STANDBY);
 }
 
 TEST_WITH(test_site_state__a_heal_ends_the_cut_with_its_id, set_up, tear_down)
