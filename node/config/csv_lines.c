@@ -4,15 +4,21 @@
 #include "node/base/minmax.h"
 #include "node/base/utf8.h"
 
+#include <errno.h>
+#include <iconv.h>
 #include <stdbool.h>
-#include <stdint.h>
 #include <string.h>
 
-#define BLOCK_BYTES ((size_t)32 * 1024)
-#define SNIFF_BYTES 512
-#define REPLACEMENT 0xFFFD
+#define BLOCK_BYTES  ((size_t)32 * 1024)
+#define SNIFF_BYTES  512
+#define REPLACEMENT  "\xEF\xBF\xBD" /* U+FFFD */
+#define NO_CONVERTER ((iconv_t)-1)
 
 enum encoding { ENCODING_UNKNOWN, ENCODING_BYTES, ENCODING_UTF16_LE, ENCODING_UTF16_BE };
+
+static const char *const iconv_names[] = {[ENCODING_BYTES] = "WINDOWS-1252",
+                                          [ENCODING_UTF16_LE] = "UTF-16LE",
+                                          [ENCODING_UTF16_BE] = "UTF-16BE"};
 
 struct csv_lines {
     long (*read)(void *source, char *bytes, size_t room);
@@ -20,6 +26,7 @@ struct csv_lines {
     size_t longest;
 
     enum encoding encoding;
+    iconv_t converter; /* from that encoding */
     const char *kind;
     bool ended;
     bool after_cr; /* the last block ended in CR, so an LF that follows belongs to it */
@@ -99,77 +106,54 @@ static enum err sniff(struct csv_lines *lines)
     } else {
         lines->encoding = guess_encoding(lines);
     }
+
+    lines->converter = iconv_open("UTF-8", iconv_names[lines->encoding]);
+    if (lines->converter == NO_CONVERTER) {
+        lines->kind =
+            "not readable here: the C library lacks its iconv modules (gconv); install them";
+        return ERR_INVALID;
+    }
     return ERR_OK;
 }
 
 /* ---- Decoding ---- */
 
-static size_t put_utf8(uint32_t code, char *ret)
+/* Convert the text at *from, whose characters consist of units of `unit` bytes. A unit that stands
+ * for no character becomes U+FFFD. A character that the text holds only in part is left there,
+ * unless the text `ends`. Returns the length of the result. */
+static size_t convert(iconv_t converter, size_t unit, bool ends, char **from, size_t *left,
+                      char *ret)
 {
-    if (code < 0x80) {
-        ret[0] = (char)code;
-        return 1;
-    }
+    char *to = ret;
+    size_t room = *left / unit * CSV_LINES_UTF8_FACTOR;
 
-    static const uint32_t lead[] = {[2] = 0xC0, [3] = 0xE0, [4] = 0xF0};
-    size_t length = 2;
-    length += code >= 0x800;
-    length += code >= 0x10000;
-
-    for (size_t i = length - 1; i > 0; i--) {
-        ret[i] = (char)(0x80 | (code & 0x3F));
-        code >>= 6;
-    }
-    ret[0] = (char)(lead[length] | code);
-    return length;
-}
-
-static uint32_t unit_at(const struct csv_lines *lines, size_t at)
-{
-    const unsigned char *pair = (const unsigned char *)lines->block + at;
-    if (lines->encoding == ENCODING_UTF16_LE) {
-        return (uint32_t)pair[1] << 8 | pair[0];
-    }
-    return (uint32_t)pair[0] << 8 | pair[1];
-}
-
-/* A character that the block holds only in part stays there for the next call. */
-static size_t decode_utf16(struct csv_lines *lines, char *ret)
-{
-    size_t at = 0;
-    size_t length = 0;
-
-    while (at + 2 <= lines->block_n) {
-        uint32_t code = unit_at(lines, at);
-        const bool first_half = (code & 0xFC00) == 0xD800;
-        const bool has_next = at + 4 <= lines->block_n;
-        if (first_half && !has_next && !lines->ended) {
+    while (iconv(converter, from, left, &to, &room) == (size_t)-1) {
+        if (errno == EINVAL && (!ends || *left < unit)) {
             break;
         }
 
-        at += 2;
-        if (first_half && has_next && (unit_at(lines, at) & 0xFC00) == 0xDC00) {
-            code = 0x10000 + ((code & 0x3FF) << 10 | (unit_at(lines, at) & 0x3FF));
-            at += 2;
-        } else if ((code & 0xF800) == 0xD800) {
-            code = REPLACEMENT;
-        }
-        length += put_utf8(code, ret + length);
+        memcpy(to, REPLACEMENT, sizeof REPLACEMENT - 1);
+        to += sizeof REPLACEMENT - 1;
+        room -= sizeof REPLACEMENT - 1;
+        *from += unit;
+        *left -= unit;
     }
-
-    block_drop(lines, at);
-    return length;
+    return (size_t)(to - ret);
 }
 
 static size_t decode(struct csv_lines *lines, char *ret)
 {
-    if (lines->encoding != ENCODING_BYTES) {
-        return decode_utf16(lines, ret);
+    if (lines->encoding == ENCODING_BYTES) {
+        const size_t length = lines->block_n;
+        memcpy(ret, lines->block, length);
+        lines->block_n = 0;
+        return length;
     }
 
-    const size_t length = lines->block_n;
-    memcpy(ret, lines->block, length);
-    lines->block_n = 0;
+    char *from = lines->block;
+    size_t left = lines->block_n;
+    const size_t length = convert(lines->converter, 2, lines->ended, &from, &left, ret);
+    block_drop(lines, lines->block_n - left);
     return length;
 }
 
@@ -221,23 +205,21 @@ static bool is_utf8(const char *text, size_t length)
 
 size_t csv_lines_to_utf8(const char *text, size_t length, char *ret)
 {
-    /* Windows-1252 differs from Latin-1 only from 0x80 to 0x9F. */
-    static const uint16_t windows[32] = {
-        0x20AC, 0xFFFD, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
-        0x2039, 0x0152, 0xFFFD, 0x017D, 0xFFFD, 0xFFFD, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
-        0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0xFFFD, 0x017E, 0x0178,
-    };
-
     if (is_utf8(text, length)) {
         memcpy(ret, text, length);
         return length;
     }
 
-    size_t n = 0;
-    for (size_t i = 0; i < length; i++) {
-        const unsigned char byte = (unsigned char)text[i];
-        n += put_utf8(byte >= 0x80 && byte < 0xA0 ? windows[byte - 0x80] : byte, ret + n);
-    }
+    /* The csv_lines that gave the text has this converter open, so the system has it. */
+    iconv_t converter = iconv_open("UTF-8", iconv_names[ENCODING_BYTES]);
+    ASSERT(converter != NO_CONVERTER);
+
+    char *copy = memcpy(memory_bytes(length), text, length); /* iconv takes no const */
+    char *from = copy;
+    const size_t n = convert(converter, 1, true, &from, &length, ret);
+
+    free(copy);
+    iconv_close(converter);
     return n;
 }
 
@@ -332,6 +314,7 @@ struct csv_lines *csv_lines_new(long (*read)(void *source, char *bytes, size_t r
     lines->read = read;
     lines->source = source;
     lines->longest = longest;
+    lines->converter = NO_CONVERTER;
 
     lines->block = memory_bytes(BLOCK_BYTES);
     lines->room = 3 * BLOCK_BYTES;
@@ -341,6 +324,9 @@ struct csv_lines *csv_lines_new(long (*read)(void *source, char *bytes, size_t r
 
 void csv_lines_free(struct csv_lines *lines)
 {
+    if (lines->converter != NO_CONVERTER) {
+        iconv_close(lines->converter);
+    }
     free(lines->block);
     free(lines->text);
     free(lines);

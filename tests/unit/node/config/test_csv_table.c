@@ -189,6 +189,20 @@ TEST(test_csv_table__utf16_is_read_in_both_orders_with_and_without_a_mark)
     }
 }
 
+TEST(test_csv_table__what_stands_for_no_character_is_replaced)
+{
+    /* Half a surrogate pair within the text, and another at its end. */
+    uint16_t units[] = u"\uFEFFDevice Name\tDevice Pool\n?a\tb?";
+    const size_t n = sizeof units / sizeof *units - 1;
+    units[n - 5] = 0xDC00;
+    units[n - 1] = 0xD800;
+
+    expect_bytes((const char *)units, 2 * n,
+                 "2:\xEF\xBF\xBD"
+                 "a|b\xEF\xBF\xBD ");
+    expect("Device Name,Device Pool\n\x81\xFC,x\n", "2:\xEF\xBF\xBD\xC3\xBC|x ");
+}
+
 TEST(test_csv_table__a_line_end_may_straddle_two_blocks)
 {
     for (size_t n = 470; n < 490; n++) {
