@@ -4,6 +4,7 @@
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/spreadsheet.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/stamp.h"
 #include "node/edge/ged188/ged188_calls.h"
 
 #include <inttypes.h>
@@ -16,11 +17,12 @@ static json_t *call_json(struct call_id call)
 /* null for a time that is 0, or lies after the moment of the view. */
 static json_t *time_json(const struct view *s, int64_t at_us)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     if (at_us == 0 || at_us > s->cluster_status.at_us) {
         return json_null();
     }
-    return json_string(tick_stamp(at_us + wall_offset(&s->past->load.wall, at_us), stamp));
+    return json_string(
+        stamp_text(at_us + wall_offset(&s->past->load.wall, at_us), STAMP_MS, stamp));
 }
 
 static json_t *leg_json(const struct view *s, const struct history_leg *leg)

@@ -8,6 +8,7 @@
 #include "cluster/terminal/tick.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -244,14 +245,15 @@ static json_t *lanes_of(const struct topology *t, const struct event *e)
 static void add_sentence(void *context, const struct event *e, const char *text)
 {
     const struct sentences *s = context;
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     json_t *one =
         json_pack("{s:n, s:s, s:n, s:o}", "at", "process", "-", "kind", "text", json_text_of(text));
 
     if (e != NULL) {
-        json_object_update_new(
-            one, json_pack("{s:s, s:s, s:s}", "at", tick_stamp(e->wall_us, stamp), "process",
-                           topology_name(s->topology, e->proc), "kind", event_word(e->kind)));
+        json_object_update_new(one, json_pack("{s:s, s:s, s:s}", "at",
+                                              stamp_text(e->wall_us, STAMP_MS, stamp), "process",
+                                              topology_name(s->topology, e->proc), "kind",
+                                              event_word(e->kind)));
         json_object_set_new(one, "lanes", lanes_of(s->topology, e));
     }
 

@@ -15,6 +15,7 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/nearest.h"
+#include "node/base/stamp.h"
 
 #include <errno.h>
 #include <libgen.h>
@@ -399,7 +400,7 @@ int command_impact(const struct options *o, struct view *s)
 
     outcome_need(impact_files_begin(&workdir, &impact.site.study->site));
     tick_catch_interrupts();
-    tick_stamp(tick_wall_us(), impact.date);
+    stamp_text(tick_wall_us(), STAMP_MS, impact.date);
     add_again_command(impact.again, sizeof impact.again);
 
     progress = (struct progress_view){.quiet = o->quiet, .began_us = tick_now_us()};

@@ -9,6 +9,7 @@
 #include "cluster/terminal/tick.h"
 #include "cluster/terminal/wrap.h"
 #include "node/base/nearest.h"
+#include "node/base/stamp.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -43,7 +44,7 @@ static json_t *device_json(const struct view *s, const struct msg_op_device *d)
 {
     const struct topology *t = &s->cluster.topology;
     struct device_info info;
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     if (!topology_device(t, d->device, &info)) {
         return NULL;
     }
@@ -132,7 +133,7 @@ static void devices_table(const struct view *s, const struct msg_op_device *rows
 
     for (uint32_t i = 0; i < n; i++) {
         struct device_info info;
-        char stamp[TICK_STAMP_LEN];
+        char stamp[STAMP_LEN];
         if (!topology_device(t, rows[i].device, &info)) {
             continue;
         }

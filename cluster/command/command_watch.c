@@ -9,6 +9,7 @@
 #include "cluster/terminal/screen.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,11 +79,11 @@ static void each_event(void *context, const struct event *e, const char *line)
 
 static void survey(struct watching *w)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     break_catch_up(&w->s->cluster);
     status_poll_run(w->s->client, &w->s->cluster, ANSWER_MS, &w->s->cluster_status);
     snprintf(w->picture.title, sizeof w->picture.title, "%.8s",
-             tick_stamp(w->s->cluster_status.wall_us, stamp) + sizeof "2026-11-23");
+             stamp_text(w->s->cluster_status.wall_us, STAMP_MS, stamp) + sizeof "2026-11-23");
 }
 
 static void live(struct watching *w)

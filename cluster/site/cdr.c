@@ -8,12 +8,12 @@
 #include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/base/plural.h"
+#include "node/base/stamp.h"
 #include "node/config/csv_table.h"
 
 #include <inttypes.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 #define END_CALL_RECORD "1"   /* the cdrRecordType of a CDR; quality records have 2 */
 #define RECORDING       "354" /* the redirect reason of a stream to a recorder */
@@ -312,14 +312,12 @@ static void add_count(char *text, const char *before, uint64_t n, const char *on
 
 static void add_hour(char *text, const struct cdr_result *result)
 {
-    const time_t begin = result->hour_unix_s;
-    struct tm utc = {0};
-    char day[32];
-    gmtime_r(&begin, &utc);
-    strftime(day, sizeof day, "%Y-%m-%d", &utc);
+    const int64_t begin_s = result->hour_unix_s;
+    const int hour = (int)(begin_s / 3600 % 24);
+    char day[STAMP_LEN];
 
-    text_add(text, CDR_SENTENCE_LEN, "The busy hour is %s %02d:00 to %02d:00 UTC", day, utc.tm_hour,
-             utc.tm_hour + 1);
+    text_add(text, CDR_SENTENCE_LEN, "The busy hour is %s %02d:00 to %02d:00 UTC",
+             stamp_text(begin_s * 1000000, STAMP_DAY, day), hour, hour + 1);
     add_count(text, ", with ", (uint64_t)result->agent_calls + result->other_calls, "answered call",
               "answered calls");
     text_add(text, CDR_SENTENCE_LEN, ", %" PRIu32 " of them to agents.", result->agent_calls);

@@ -59,18 +59,6 @@ int64_t tick_starved_us(void)
     return longest_ns / 1000;
 }
 
-const char *tick_stamp(int64_t wall_us, char ret[TICK_STAMP_LEN])
-{
-    time_t seconds = (time_t)(wall_us / 1000000);
-    struct tm tm;
-    char date[TICK_STAMP_LEN - 6];
-    (void)gmtime_r(&seconds, &tm);
-    (void)strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S", &tm);
-
-    snprintf(ret, TICK_STAMP_LEN, "%s.%03dZ", date, (int)(wall_us / 1000 % 1000));
-    return ret;
-}
-
 static void on_signal(int signal)
 {
     (void)signal;

@@ -6,16 +6,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define TICK_STAMP_LEN 32
-
 int64_t tick_now_us(void);  /* monotonic */
 int64_t tick_wall_us(void); /* since 1970 */
 void tick_sleep_ms(uint32_t ms);
 /* How long the machine has kept the command waiting for a processor so far, by the thread that
  * waited longest; 0 if the kernel does not tell. */
 int64_t tick_starved_us(void);
-/* RFC 3339 with milliseconds, UTC. */
-const char *tick_stamp(int64_t wall_us, char ret[TICK_STAMP_LEN]);
 
 /* From now on SIGINT, SIGTERM, SIGHUP and SIGPIPE only set the flag that tick_interrupted reads. */
 void tick_catch_interrupts(void);

@@ -25,6 +25,7 @@ rehome_library(base PURE
         number.c
         raft_timers.c
         roster.c
+        stamp.c
         time.c
         timer_keys.c
         topology.c
@@ -54,5 +55,6 @@ rehome_test(time USES base)
 rehome_test(topology USES base)
 rehome_test(utf8 USES base)
 rehome_test(vocabulary USES base)
+rehome_test(stamp USES base)
 rehome_test(wall USES base)
 rehome_test(whole USES base)

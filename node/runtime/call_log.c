@@ -1,6 +1,7 @@
 #include "node/runtime/call_log.h"
 
 #include "node/base/memory.h"
+#include "node/base/stamp.h"
 #include "node/base/utf8.h"
 #include "node/base/wall.h"
 
@@ -11,11 +12,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #define BUFFER_BYTES (256u * 1024u)
-#define TIME_LEN     40
 
 struct call_log {
     const struct topology *topology;
@@ -77,19 +76,12 @@ void call_log_free(struct call_log **log)
 /* RFC 3339 with microseconds; null for NEVER. */
 static json_t *time_json(const struct call_log *log, struct instant at)
 {
-    char text[TIME_LEN];
+    char text[STAMP_LEN];
     if (at.us == INSTANT_NEVER.us) {
         return json_null();
     }
 
-    int64_t us = at.us + wall_offset(&log->wall, at.us);
-    time_t seconds = (time_t)(us / 1000000);
-    struct tm tm;
-    gmtime_r(&seconds, &tm);
-
-    size_t n = strftime(text, sizeof text, "%Y-%m-%dT%H:%M:%S", &tm);
-    snprintf(text + n, sizeof text - n, ".%06" PRId64 "Z", us % 1000000);
-    return json_string(text);
+    return json_string(stamp_text(at.us + wall_offset(&log->wall, at.us), STAMP_US, text));
 }
 
 /* A dialled number or a wrap-up note as valid UTF-8: it may have been truncated in the middle of a

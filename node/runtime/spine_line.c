@@ -1,11 +1,11 @@
 /* spine_line: an event as a line of JSON. Every registration writes four, so this file uses no
  * printf, and each function takes the end of the text so far and returns the new end. */
 #include "node/base/event_columns.h"
+#include "node/base/stamp.h"
 #include "node/base/utf8.h"
 #include "node/runtime/spine.h"
 
 #include <string.h>
-#include <time.h>
 
 /* Room is checked only at words. At most two numbers and their keys lie between two words. */
 #define NUMBERS_ROOM 80
@@ -92,16 +92,15 @@ static char *put_number(char *at, int64_t value)
 static char *put_wall(char *at, int64_t wall_us)
 {
     /* The formatted date is cached: thousands of events share one second. */
-    static _Thread_local time_t second = -1;
-    static _Thread_local char date[sizeof "2026-11-23T20:15:00."];
+    static _Thread_local int64_t second = -1;
+    static _Thread_local char date[STAMP_LEN];
     if (second != wall_us / 1000000) {
-        struct tm tm;
-        second = (time_t)(wall_us / 1000000);
-        strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S.", gmtime_r(&second, &tm));
+        second = wall_us / 1000000;
+        stamp_text(wall_us, STAMP_US, date);
     }
 
     const uint32_t us = (uint32_t)(wall_us % 1000000);
-    at = put_bytes(at, date, sizeof date - 1);
+    at = put_bytes(at, date, sizeof "2026-11-23T20:15:00." - 1);
     put_two(at, us / 10000);
     return put_four(at + 2, us % 10000);
 }

@@ -1,6 +1,7 @@
 /* Fuzzes the parsers that the judges use: event lines, call log lines and timestamps. */
 #include "cluster/judge/recording/line.h"
 #include "node/base/memory.h"
+#include "node/base/stamp.h"
 #include "tests/fuzz/hostile.h"
 
 #include <stdlib.h>
@@ -26,9 +27,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     memcpy(text, data, size);
     text[size] = '\0';
     if (line_wall(text, &us) == ERR_OK) {
-        char stamp[LINE_STAMP_LEN];
+        char stamp[STAMP_LEN];
         int64_t again = 0;
-        enum err err = line_wall(line_stamp(us, stamp), &again);
+        enum err err = line_wall(stamp_text(us, STAMP_US, stamp), &again);
         ASSERT(err == ERR_OK);
         ASSERT(us == again);
     }

@@ -16,6 +16,7 @@
 #include "node/base/event_columns.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -269,8 +270,9 @@ void judged_free(struct judged *judged)
 
 static void set_time(json_t *o, const char *key, const struct load *run, int64_t us)
 {
-    char stamp[LINE_STAMP_LEN];
-    json_object_set_new(o, key, json_string(line_stamp(us + wall_offset(&run->wall, us), stamp)));
+    char stamp[STAMP_LEN];
+    json_object_set_new(o, key,
+                        json_string(stamp_text(us + wall_offset(&run->wall, us), STAMP_US, stamp)));
 }
 
 /* One leg, or one record without a leg, that the ledger cannot account for. */

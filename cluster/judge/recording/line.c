@@ -1,6 +1,5 @@
 #include "cluster/judge/recording/line.h"
 
-#include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -75,18 +74,6 @@ enum err line_wall(const char *text, int64_t *ret_wall_us)
 
     *ret_wall_us = seconds * 1000000 + us;
     return ERR_OK;
-}
-
-const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN])
-{
-    int64_t us = (wall_us % 1000000 + 1000000) % 1000000; /* not negative, even before 1970 */
-    time_t seconds = (time_t)((wall_us - us) / 1000000);
-    struct tm tm;
-    gmtime_r(&seconds, &tm);
-
-    size_t n = strftime(ret_text, LINE_STAMP_LEN, "%Y-%m-%dT%H:%M:%S", &tm);
-    snprintf(ret_text + n, LINE_STAMP_LEN - n, ".%06" PRId64 "Z", us);
-    return ret_text;
 }
 
 struct device_id line_device(const struct topology *topology, const char *name)

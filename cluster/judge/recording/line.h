@@ -19,9 +19,6 @@ MUST_CHECK enum err line_leg(const struct topology *topology, const char *text, 
  * fractions; any text after it is left to the caller.
  * Errors   ERR_INVALID  another form, or not a calendar date */
 MUST_CHECK enum err line_wall(const char *text, int64_t *ret_wall_us);
-/* "2026-11-23T20:15:00.123456Z" */
-#define LINE_STAMP_LEN 40
-const char *line_stamp(int64_t wall_us, char ret_text[LINE_STAMP_LEN]);
 /* Look up a name; the loader of run files uses these too. */
 struct device_id line_device(const struct topology *topology, const char *name);
 struct proc_id line_proc(const struct topology *topology, const char *name);

@@ -6,6 +6,7 @@
 #include "cluster/judge/recording/line.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 #include "node/database/database.h"
 
 #include <errno.h>
@@ -236,8 +237,8 @@ int64_t trimmed_skip(int fd, int64_t offset)
 
 const char *trimmed_stamp(int64_t wall_us, char ret[TRIMMED_STAMP_LEN])
 {
-    char stamp[LINE_STAMP_LEN];
-    snprintf(ret, TRIMMED_STAMP_LEN, "%.19sZ", line_stamp(wall_us, stamp));
+    char stamp[STAMP_LEN];
+    snprintf(ret, TRIMMED_STAMP_LEN, "%.19sZ", stamp_text(wall_us, STAMP_US, stamp));
     return ret;
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/stamp.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -253,14 +254,14 @@ enum faults_rank faults_rank(const struct fault *f)
 
 json_t *faults_one_json(const struct topology *t, const struct fault *f)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     char parts[FAULTS_TEXT_LEN];
     cut_text(&f->cut, t, parts, sizeof parts);
     json_t *o =
         json_pack("{s:s, s:i, s:s, s:s, s:s, s:I, s:I, s:s}", "kind", faults_command(f->kind), "id",
                   (int)f->id, "target", faults_has_parts(f) ? parts : f->target, "service",
                   faults_service(f), "how", fault_row(f->kind)->how, "at_us", (json_int_t)f->at_us,
-                  "wall_us", (json_int_t)f->wall_us, "at", tick_stamp(f->wall_us, stamp));
+                  "wall_us", (json_int_t)f->wall_us, "at", stamp_text(f->wall_us, STAMP_MS, stamp));
 
     if (faults_has_parts(f)) {
         json_object_set_new(

@@ -6,10 +6,10 @@
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/stamp.h"
 #include "node/runtime/os/loop.h"
 
 #include <fcntl.h>
-#include <inttypes.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -494,8 +494,8 @@ char *clocks_line(const struct clocks *clocks, const char *name, const char *lin
             continue;
         }
 
-        char stamp[LINE_STAMP_LEN];
-        line_stamp(wall_us + one->wall_shift_us, stamp);
+        char stamp[STAMP_LEN];
+        stamp_text(wall_us + one->wall_shift_us, STAMP_US, stamp);
         json_object_set_new(o, pairs[i][0], json_string(stamp));
         json_object_set_new(o, pairs[i][1], json_integer(here_us));
         if (starts) {

@@ -2,10 +2,10 @@
 
 #include "cluster/lab/host/owner.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/stamp.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #define ROOT_LEN (WORKDIR_PATH_MAX / 2)
@@ -37,13 +37,9 @@ int run_folder_make(const struct workdir *h, const char *what, char ret_folder[W
 int run_folder_make_in(const struct workdir *h, const char *parent, const char *what,
                        char ret_folder[WORKDIR_PATH_MAX])
 {
-    char stamp[32];
-    time_t now = (time_t)(tick_wall_us() / 1000000);
-    struct tm tm;
-    (void)gmtime_r(&now, &tm);
-    (void)strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", &tm);
-    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/%s/%s-%.32s-%d", ROOT_LEN, h->root, parent, stamp,
-             what, (int)getpid());
+    char stamp[STAMP_LEN];
+    snprintf(ret_folder, WORKDIR_PATH_MAX, "%.*s/%s/%s-%.32s-%d", ROOT_LEN, h->root, parent,
+             stamp_text(tick_wall_us(), STAMP_NAME, stamp), what, (int)getpid());
 
     int code = workdir_make_folder(ret_folder);
     owner_keep(ret_folder);

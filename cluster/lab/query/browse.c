@@ -6,6 +6,7 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 
 #include <ctype.h>
 
@@ -56,10 +57,11 @@ static enum frame_style style_of(const struct news_item *item)
 
 static void add_news(struct browse *b, const struct news *all, const char *name_or_null)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     for (const struct news_item *n = all->items; n < all->items + all->n; n++) {
         if (name_or_null == NULL || mentions(n->text, name_or_null)) {
-            add(b, style_of(n), 0, "%.12s %s", tick_stamp(n->wall_us, stamp) + TIME_AT, n->text);
+            add(b, style_of(n), 0, "%.12s %s", stamp_text(n->wall_us, STAMP_MS, stamp) + TIME_AT,
+                n->text);
         }
     }
 }
@@ -82,7 +84,7 @@ static void list_process(struct browse *b)
 
 static void list_processes(struct browse *b)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     for (struct proc_id id = {1}; id.v <= b->dashboard->site.topology->procs_n; id.v++) {
         const struct site_proc *p = &b->dashboard->site.procs[id.v];
         const char *why = site_procs_why(&b->dashboard->site, id);
@@ -90,7 +92,8 @@ static void list_processes(struct browse *b)
             topology_name(b->dashboard->site.topology, id), site_procs_word(p->status),
             p->status == SITE_ABSENT
                 ? "ever"
-                : tick_stamp(p->since_us + b->dashboard->site.wall_offset_us, stamp) + TIME_AT,
+                : stamp_text(p->since_us + b->dashboard->site.wall_offset_us, STAMP_MS, stamp) +
+                      TIME_AT,
             why[0] != '\0' ? ": " : "", why);
     }
 }
@@ -112,9 +115,9 @@ static void list_calls(struct browse *b)
 
 static void add_sentence(void *context, const struct event *e, const char *sentence)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     add(context, FRAME_PLAIN, 0, "%12.12s %s",
-        e != NULL ? tick_stamp(e->wall_us, stamp) + TIME_AT : "", sentence);
+        e != NULL ? stamp_text(e->wall_us, STAMP_MS, stamp) + TIME_AT : "", sentence);
 }
 
 static void list_call(struct browse *b)

@@ -9,6 +9,7 @@
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/nearest.h"
+#include "node/base/stamp.h"
 #include "node/runtime/spine.h"
 
 #include <stdlib.h>
@@ -269,20 +270,21 @@ void cluster_view_events(const struct view *s, tail_event *each, void *context)
 
 const char *cluster_view_stamp(const struct view *s, int64_t at_us, char *ret, size_t size)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     int64_t wall_us = s->past != NULL
                           ? at_us + wall_offset(&s->past->load.wall, at_us)
                           : s->cluster_status.wall_us - (s->cluster_status.at_us - at_us);
-    snprintf(ret, size, "%s", at_us == 0 ? "-" : tick_stamp(wall_us, stamp));
+    snprintf(ret, size, "%s", at_us == 0 ? "-" : stamp_text(wall_us, STAMP_MS, stamp));
     return ret;
 }
 
 json_t *cluster_view_add_moment(const struct view *s, json_t *root)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     if (s->past != NULL) {
         json_object_set_new(root, "run", json_text_of(s->past->path));
-        json_object_set_new(root, "at", json_string(tick_stamp(s->cluster_status.wall_us, stamp)));
+        json_object_set_new(root, "at",
+                            json_string(stamp_text(s->cluster_status.wall_us, STAMP_MS, stamp)));
     }
     return root;
 }

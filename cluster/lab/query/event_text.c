@@ -7,6 +7,7 @@
 #include "node/base/event_columns.h"
 #include "node/base/event_values.h"
 #include "node/base/members.h"
+#include "node/base/stamp.h"
 
 #include <stdio.h>
 
@@ -205,11 +206,11 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
 
 void event_text_put(const struct topology *t, const struct event *e, int room)
 {
-    char stamp[TICK_STAMP_LEN];
+    char stamp[STAMP_LEN];
     char line[LINE_LEN];
     event_text_line(t, e, line, sizeof line);
 
-    int at = printf("%s  %-8s", tick_stamp(e->wall_us, stamp), topology_name(t, e->proc));
+    int at = printf("%s  %-8s", stamp_text(e->wall_us, STAMP_MS, stamp), topology_name(t, e->proc));
     if (room == WRAP_ENDLESS) {
         printf(" %s\n", line);
     } else {

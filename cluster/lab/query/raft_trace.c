@@ -5,6 +5,7 @@
 #include "cluster/terminal/tick.h"
 #include "cluster/terminal/wrap.h"
 #include "cluster/web/live/raft_words.h"
+#include "node/base/stamp.h"
 
 #define CLOCK_AT 11 /* the offset of the time of day in a time stamp */
 
@@ -21,7 +22,7 @@ static void each_event(void *context, const struct event *e, const char *line)
     const struct proc_id subject =
         e->kind == EVENT_FAULT || e->kind == EVENT_HEAL ? e->peer : e->proc;
     const struct topology_proc *p = topology_proc_of(trace->topology, subject);
-    char words[RAFT_WORDS_LEN], stamp[TICK_STAMP_LEN];
+    char words[RAFT_WORDS_LEN], stamp[STAMP_LEN];
     if (p == NULL || p->kind != PROC_NODE) {
         return;
     }
@@ -31,8 +32,8 @@ static void each_event(void *context, const struct event *e, const char *line)
     if (raft_words_describe(&trace->words, trace->topology, e, words) && wanted) {
         json_array_append_new(trace->lines,
                               json_pack("{s:s, s:s, s:s, s:o?}", "at",
-                                        tick_stamp(e->wall_us, stamp), "node", p->name, "text",
-                                        words, "event", json_loads(line, 0, NULL)));
+                                        stamp_text(e->wall_us, STAMP_MS, stamp), "node", p->name,
+                                        "text", words, "event", json_loads(line, 0, NULL)));
     }
 }
 

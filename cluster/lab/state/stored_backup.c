@@ -3,10 +3,11 @@
 #include "cluster/lab/host/out_file.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/stamp.h"
 
 #include <inttypes.h>
 
-_Static_assert(BACKUP_TAKEN_LEN >= TICK_STAMP_LEN, "a stamp fits");
+_Static_assert(BACKUP_TAKEN_LEN >= STAMP_LEN, "a stamp fits");
 
 int stored_backup_extract(const struct cluster *c, const struct raft_image *image,
                           struct backup *ret)
@@ -22,7 +23,7 @@ int stored_backup_extract(const struct cluster *c, const struct raft_image *imag
                            .forwards_n = registry->forwards_n,
                            .settings_n = registry->settings_n};
     snprintf(ret->cluster, sizeof ret->cluster, "%s", c->name);
-    (void)tick_stamp(tick_wall_us(), ret->taken);
+    (void)stamp_text(tick_wall_us(), STAMP_MS, ret->taken);
     memcpy(ret->forwards, registry->forwards, sizeof ret->forwards);
     memcpy(ret->settings, registry->settings, sizeof ret->settings);
     backup_omit_test_keys(ret);

@@ -16,6 +16,7 @@
 #include "cluster/web/page/report_tiles.h"
 #include "node/base/plural.h"
 #include "node/base/raft_only.h"
+#include "node/base/stamp.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -30,7 +31,7 @@ static const char *title_of(const struct judged *j)
 
 static void head(FILE *f, const struct judged *j)
 {
-    char stamp[LINE_STAMP_LEN], length[PAGE_TIME_LEN];
+    char stamp[STAMP_LEN], length[PAGE_TIME_LEN];
     const struct history *h = &j->run.history;
 
     page_fragment(f, "head");
@@ -44,7 +45,7 @@ static void head(FILE *f, const struct judged *j)
     page_text(f, title_of(j));
     fputs("</h1><p class=about>", f);
 
-    line_stamp(h->begin_us + wall_offset(&j->run.wall, h->begin_us), stamp);
+    stamp_text(h->begin_us + wall_offset(&j->run.wall, h->begin_us), STAMP_US, stamp);
     /* Cut the stamp to "2026-11-23 20:15:00". */
     stamp[19] = '\0';
     stamp[10] = ' ';

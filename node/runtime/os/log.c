@@ -2,6 +2,7 @@
 
 #include "node/base/id.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 #include "node/runtime/os/journal.h"
 #include "node/runtime/os/loop.h"
 
@@ -9,7 +10,6 @@
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #define LINE_MAX_BYTES     1024
@@ -31,15 +31,9 @@ void log_setup(const char *process, enum log_level level)
 static size_t begin_line(enum log_level level, char *line, size_t size)
 {
     static const char *const words[] = {"error", "warn", "info", "debug"};
-    const int64_t now_us = loop_wall_us();
-    const time_t now = (time_t)(now_us / 1000000);
-    struct tm tm;
-    gmtime_r(&now, &tm);
-
-    size_t n = strftime(line, size, "time=%Y-%m-%dT%H:%M:%S", &tm);
-    n += (size_t)snprintf(line + n, size - n, ".%06ldZ level=%s process=%s ",
-                          (long)(now_us % 1000000), words[level], log_process);
-    return n;
+    char stamp[STAMP_LEN];
+    return (size_t)snprintf(line, size, "time=%s level=%s process=%s ",
+                            stamp_text(loop_wall_us(), STAMP_US, stamp), words[level], log_process);
 }
 
 void log_line(enum log_level level, const char *format, ...)

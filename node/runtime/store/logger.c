@@ -3,6 +3,7 @@
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/stamp.h"
 #include "node/runtime/os/loop.h"
 #include "proto/record.h"
 
@@ -10,7 +11,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #define TABLES 3
 
@@ -147,17 +147,10 @@ static void put_text(struct row *r, const char *text)
     sqlite3_bind_text(r->statement, ++r->column, text, -1, SQLITE_TRANSIENT);
 }
 
-/* "2026-11-23 20:15:00.123", UTC. */
 static void put_time(struct row *r, int64_t wall_us)
 {
-    char text[64];
-    struct tm tm;
-    time_t seconds = (time_t)(wall_us / 1000000);
-    gmtime_r(&seconds, &tm);
-
-    size_t n = strftime(text, sizeof text, "%Y-%m-%d %H:%M:%S", &tm);
-    snprintf(text + n, sizeof text - n, ".%03d", (int)(wall_us / 1000 % 1000));
-    put_text(r, text);
+    char text[STAMP_LEN];
+    put_text(r, stamp_text(wall_us, STAMP_SQL, text));
 }
 
 static int64_t row_end(struct row *r)

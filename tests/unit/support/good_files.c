@@ -2,6 +2,7 @@
 
 #include "cluster/judge/recording/line.h"
 #include "node/base/checksum.h"
+#include "node/base/stamp.h"
 
 #include <errno.h>
 #include <ftw.h>
@@ -53,14 +54,14 @@ static void folder_of(const char *dir, const char *proc, char ret_path[GOOD_PATH
 
 static void write_event(FILE *f, const struct event *e)
 {
-    char stamp[LINE_STAMP_LEN];
+    char stamp[STAMP_LEN];
     struct device_info device = {0};
     fprintf(f,
             "{\"at\":\"%s\",\"at_us\":%lld,\"hlc\":%llu,\"process\":\"%s\",\"incarnation\":%llu,"
             "\"seq\":%llu,\"kind\":\"%s\"",
-            line_stamp(e->wall_us, stamp), (long long)e->at.us, (unsigned long long)e->hlc.v,
-            topology_name(&good_topology, e->proc), (unsigned long long)e->incarnation.v,
-            (unsigned long long)e->seq, event_word(e->kind));
+            stamp_text(e->wall_us, STAMP_US, stamp), (long long)e->at.us,
+            (unsigned long long)e->hlc.v, topology_name(&good_topology, e->proc),
+            (unsigned long long)e->incarnation.v, (unsigned long long)e->seq, event_word(e->kind));
 
     if (proc_id_some(e->peer)) {
         fprintf(f, ",\"peer\":\"%s\"", topology_name(&good_topology, e->peer));
@@ -191,7 +192,7 @@ static void sum_rows(sqlite3 *db)
 
 void good_files_database(const char *dir)
 {
-    char path[GOOD_PATH], file[GOOD_PATH + 32], sql[1024], stamp[LINE_STAMP_LEN];
+    char path[GOOD_PATH], file[GOOD_PATH + 32], sql[1024], stamp[STAMP_LEN];
     sqlite3 *db = NULL;
     folder_of(dir, "icma", path);
     snprintf(file, sizeof file, "%s/icm.db", path);
@@ -212,7 +213,7 @@ void good_files_database(const char *dir)
             sql, sizeof sql,
             "INSERT INTO Termination_Call_Detail VALUES(%lld,'%s',5000,%lld,%lld,%lld,%u,%u,%u,"
             "%u,'%016llx','%u','%s','%s',%u,'%s','%s','%s',0)",
-            (long long)r->recovery_key, line_stamp(GOOD_WALL + r->at_us, stamp),
+            (long long)r->recovery_key, stamp_text(GOOD_WALL + r->at_us, STAMP_US, stamp),
             (long long)(r->key >> 16), (long long)(r->key >> 8 & 255), (long long)(r->key & 255),
             r->day, r->router_key, r->disposition, r->call_type, (unsigned long long)r->call.v,
             r->agent.v, r->instrument, r->digits, r->duration_s, r->wrapup, r->partial ? "Y" : "N",

@@ -1,5 +1,6 @@
 #include "cluster/judge/recording/line.h"
 
+#include "node/base/stamp.h"
 #include "tests/unit/support/good_run.h"
 #include "tests/unit/unit.h"
 
@@ -19,9 +20,9 @@ TEST(test_line__a_timestamp_survives_formatting_and_parsing)
                                     INT64_C(253402300799999999)};
 
     for (size_t i = 0; i < sizeof times / sizeof times[0]; i++) {
-        char stamp[LINE_STAMP_LEN];
+        char stamp[STAMP_LEN];
         int64_t us = -1;
-        assert_int_equal(line_wall(line_stamp(times[i], stamp), &us), ERR_OK);
+        assert_int_equal(line_wall(stamp_text(times[i], STAMP_US, stamp), &us), ERR_OK);
         assert_int_equal(us, times[i]);
     }
 }
