@@ -104,7 +104,8 @@ static int print_history(const struct options *o)
         outcome_need(judge_load(folder, &requests, &topology, &run));
         print_forwards(&run.history);
     } else {
-        outcome_need(judge_load(folder, NULL, &topology, &run));
+        const struct event_choice registry = {.kinds = jepsen_kinds};
+        outcome_need(judge_load(folder, &registry, &topology, &run));
         jepsen_write(stdout, &run.history);
     }
     return OUTCOME_DONE;

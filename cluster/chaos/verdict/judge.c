@@ -366,7 +366,7 @@ static enum err load_some(struct runfile *file, const struct topology *topology,
     return err;
 }
 
-int judge_load(const char *run_folder, const struct event_choice *choice_or_null,
+int judge_load(const char *run_folder, const struct event_choice *choice,
                struct topology *ret_topology, struct load *ret)
 {
     char path[WORKDIR_PATH_MAX];
@@ -375,10 +375,8 @@ int judge_load(const char *run_folder, const struct event_choice *choice_or_null
 
     snprintf(path, sizeof path, "%s/" RUNFILE_NAME, run_folder);
     enum err err = runfile_open_read_only(path, &file);
-    if (err == ERR_OK && choice_or_null != NULL) {
-        err = load_some(file, ret_topology, choice_or_null, ret);
-    } else if (err == ERR_OK) {
-        err = load_run(file, ret_topology, ret);
+    if (err == ERR_OK) {
+        err = load_some(file, ret_topology, choice, ret);
     }
     runfile_free(&file);
     if (err != ERR_OK) {

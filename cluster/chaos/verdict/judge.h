@@ -37,9 +37,8 @@ MUST_CHECK int judge_again(const char *run_folder, const char *out_or_null, json
 /* As judge_again, but writes nothing; free the result with judged_free. */
 MUST_CHECK int judge_open(const char *run_folder, struct topology *ret_topology,
                           struct judged *ret);
-/* Load a run's folder without judging it: all of it, or what load_chosen gives. Free the result
- * with load_free. */
-MUST_CHECK int judge_load(const char *run_folder, const struct event_choice *choice_or_null,
+/* Load some events of a run's folder, without judging them; free the result with load_free. */
+MUST_CHECK int judge_load(const char *run_folder, const struct event_choice *choice,
                           struct topology *ret_topology, struct load *ret);
 
 /* Copy a file. Prints any error. */

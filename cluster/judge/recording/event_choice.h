@@ -20,7 +20,7 @@ struct event_choice {
 bool event_choice_has(const struct event_choice *choice, const struct event *e);
 /* Whether the line of an event file names what is chosen. If not, its event is not chosen. */
 bool event_choice_may_have(const struct event_choice *choice, const struct topology *topology,
- const char *line);
+                           const char *line);
 bool event_choice_is_all(const struct event_choice *choice);
 
 #endif

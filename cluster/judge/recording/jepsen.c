@@ -127,6 +127,11 @@ void jepsen_write_operations(FILE *f, struct jepsen_operation *all, size_t n)
 
 /* -- Registrations. -- */
 
+const enum event_kind jepsen_kinds[] = {
+    EVENT_REGISTER_SENT, EVENT_RESTORE_SENT, EVENT_REGISTER_REFUSED, EVENT_REGISTER_ACKED,
+    EVENT_REGISTERED,    EVENT_LOOKUP_ASKED, EVENT_LOOKED_UP,        EVENT_OWNER_CHANGED,
+    EVENT_CLAIMED,       EVENT_RAFT_STATE,   EVENT_RAFT_ERA,         EVENT_NONE};
+
 static void add(struct export *s, uint32_t device, const struct linear_op *op)
 {
     const char *name = topology_device_name(s->topology, (struct device_id){device});

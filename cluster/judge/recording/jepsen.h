@@ -24,6 +24,8 @@ struct jepsen_operation {
 };
 
 void jepsen_write(FILE *f, const struct history *h);
+/* The kinds of events that it reads; the list ends with EVENT_NONE. */
+extern const enum event_kind jepsen_kinds[];
 /* Write any operations in that form. */
 void jepsen_write_operations(FILE *f, struct jepsen_operation *all, size_t n);
 

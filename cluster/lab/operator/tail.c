@@ -29,7 +29,7 @@ struct tail {
     const struct cluster *cluster;
     int64_t from_us;
     const struct event_choice *choice; /* NULL: all events */
-    FILE *files[FILES_MAX]; /* the last one is the operator's */
+    FILE *files[FILES_MAX];            /* the last one is the operator's */
     long at[FILES_MAX];
     int64_t clocks[FILES_MAX]; /* the clock id of each file's current writer; 0: unknown */
     int64_t clock, offset_us;  /* this boot's clock id, and wall time minus monotonic time */

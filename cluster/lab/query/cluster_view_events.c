@@ -175,7 +175,9 @@ void cluster_view_stories(const struct view *s, const struct call_id *calls, siz
         if (s->past != NULL) {
             take_recorded_stories(s, &all);
         } else {
-            const struct cluster_view_query query = {.choice = {.kinds = story_context_kinds, .calls = all.calls, .calls_n = all.calls_n}};
+            const struct cluster_view_query query = {.choice = {.kinds = story_context_kinds,
+                                                                .calls = all.calls,
+                                                                .calls_n = all.calls_n}};
             cluster_view_events(s, &query, take_line, &all);
         }
     }

@@ -17,7 +17,8 @@ void event_text_put(const struct topology *t, const struct event *e, int room);
 /* A new object with the keys of the event's stored `line`, and its values under their names. */
 json_t *event_text_json(const struct topology *t, const struct event *e, const char *line);
 /* Write that object compactly, in a fraction of the time that making it would take. */
-void event_text_put_json(FILE *out, const struct topology *t, const struct event *e, const char *line);
+void event_text_put_json(FILE *out, const struct topology *t, const struct event *e,
+                         const char *line);
 /* A new list of the keys that such an object can have; for EVENT_NONE, those of all kinds. */
 json_t *event_text_keys(enum event_kind kind);
 

@@ -1,6 +1,7 @@
 /* A look reads only a part of a run file, and must show what a load of the whole run shows. Each
  * test goes through the good run, and through versions of it that an SQL statement has spoiled. */
 #include "cluster/judge/check/history/outages.h"
+#include "cluster/judge/recording/jepsen.h"
 #include "cluster/judge/recording/judged.h"
 #include "cluster/judge/recording/piece_plan.h"
 #include "cluster/judge/recording/replay/replay.h"
@@ -10,6 +11,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define NOISE 20000 /* more than RUN_SURVEY_RARE_MAX */
 #define ADD_NOISE                                                                                 \
@@ -258,6 +260,38 @@ TEST(test_looks__a_gap_is_found_in_any_order_of_the_rows_and_despite_a_repeated_
 
     assert_int_equal(whole.history.gaps, 2);
     close_run();
+}
+
+/* What the export writes; the caller frees it. */
+static char *exported(const struct history *h)
+{
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&text, &size);
+    jepsen_write(out, h);
+    fclose(out);
+    return text;
+}
+
+TEST(test_looks__the_export_needs_only_its_kinds_of_events)
+{
+    for (size_t i = 0; i < SPOILERS; i++) {
+        struct load chosen;
+        open_run(spoilers[i]);
+        assert_int_equal(
+            load_chosen(sketch, &(struct event_choice){.kinds = jepsen_kinds}, &chosen), ERR_OK);
+        char *expected = exported(&whole.history);
+        char *text = exported(&chosen.history);
+
+        assert_true(chosen.history.events_n < whole.history.events_n);
+        assert_non_null(strstr(expected, ":put"));
+        assert_string_equal(text, expected);
+
+        free(expected);
+        free(text);
+        load_free(&chosen);
+        close_run();
+    }
 }
 
 static int count_row(unsigned type, void *rows, void *statement, void *unused)

@@ -2,9 +2,11 @@
 
 #include "node/base/event_columns.h"
 #include "node/base/event_values.h"
+#include "node/runtime/spine.h"
 #include "tests/unit/support/small.h"
 #include "tests/unit/unit.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 static struct topology topology;
@@ -135,5 +137,46 @@ TEST(test_event_text__no_name_hides_another_key)
 
     for (enum event_kind kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
         assert_int_equal(keys_of(kind), keys_of(EVENT_LEASE_GOT) + named[kind]);
+    }
+}
+
+static void assert_put_as_dumped(const struct event *e)
+{
+    char line[SPINE_LINE_MAX];
+    line[spine_format(&topology, e, line) - 1] = '\0';
+    json_t *object = event_text_json(&topology, e, line);
+    char *expected = json_dumps(object, JSON_COMPACT);
+
+    char *put = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&put, &size);
+    event_text_put_json(out, &topology, e, line);
+    fclose(out);
+
+    assert_string_equal(put, expected);
+    free(put);
+    free(expected);
+    json_decref(object);
+}
+
+TEST(test_event_text__an_extended_line_is_what_jansson_writes_for_every_kind)
+{
+    small_topology(&topology);
+    for (enum event_kind kind = EVENT_NONE + 1; kind < EVENT_COUNT; kind++) {
+        assert_put_as_dumped(&(struct event){.kind = kind, .proc = {1}});
+
+        struct event e = {.kind = kind,
+                          .proc = {1},
+                          .peer = {2},
+                          .device = {2},
+                          .call = {7},
+                          .epoch = 3,
+                          .value = 1,
+                          .value2 = 2,
+                          .text = "a/b \xc3\xa4"};
+        assert_put_as_dumped(&e);
+
+        strcpy(e.text, "\"\n\x1f\x7f");
+        assert_put_as_dumped(&e);
     }
 }
