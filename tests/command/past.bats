@@ -125,7 +125,7 @@ looks_like() {
 
     same 'map(select(.kind == "registered"))' --kind registered
     same 'map(select(.process == "pub" and .kind == "owner_changed"))' --node pub --kind owner_changed
-    same 'map(select(.device == "SEP000000001501"))' --device 1501
+    same 'map(select(.device == "SEP000000000003"))' --device SEP000000000003
     same '.[-7:]' --last 7
     same '.[-10000:]' --last 10000
 }
