@@ -75,7 +75,9 @@ struct scan {
 static bool recall(struct word words[WORDS_KEPT], sqlite3_value *name, struct word **ret_word)
 {
     const char *text = (const char *)sqlite3_value_text(name);
-    text = text != NULL ? text : "";
+    if (text == NULL) {
+        text = "";
+    }
 
     unsigned hash = 0;
     for (const char *c = text; *c != '\0'; c++) {
