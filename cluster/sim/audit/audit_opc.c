@@ -64,8 +64,8 @@ static bool has_same_call(const struct opc *copy, const struct opc *o, const str
     const struct opc_call *y = audit_opc_call(copy, x->id);
     bool same = call_id_some(y->id) && SAME(x, y, icr_call_key, point) &&
                 SAME(x, y, request, moved) && SAME(x, y, tries, agent) &&
-                SAME(x, y, begin_us, linger_us) && strcmp(x->from, y->from) == 0 &&
-                strcmp(x->to, y->to) == 0;
+                SAME(x, y, begin_us, linger_us) && x->abandoned == y->abandoned &&
+                strcmp(x->from, y->from) == 0 && strcmp(x->to, y->to) == 0;
     for (uint32_t i = x->legs; i != 0 && same; i = o->legs[i].next) {
         same = has_same_leg(copy, y, &o->legs[i]);
     }
@@ -274,7 +274,8 @@ static void look_at_call(struct audit_case c, const struct opc *o, const struct 
         live += o->legs[i].state != LEG_ENDED;
     }
 
-    audit_rule_always(c, live == call->live && (live == 0 || call->linger_us == 0),
+    audit_rule_always(c,
+                      live == call->live && (live == 0 || call->linger_us == 0 || call->abandoned),
                       "a call is wrong about its legs");
     audit_rule_always(c, (call->legs != 0 || call->linger_us != 0) && is_timed(o, call->linger_us),
                       "a PG keeps a call for ever");

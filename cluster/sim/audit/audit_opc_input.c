@@ -305,6 +305,17 @@ static void check_left_point(const struct change *x, uint32_t reason)
         return;
     }
 
+    /* A phone may have rung for a routed call, or may ring yet, and then has the only record. */
+    const bool gave_up = reason == REASON_ABANDONED || reason == REASON_HUNG_UP;
+    if (gave_up && !call->waiting && call->key != 0 && !call_id_some(row->call)) {
+        const bool lingers = x->is.call.linger_us != 0;
+        const bool rang = call->legs_made > x->was->leg.leg;
+        audit_rule_always(
+            x->c, lingers != (x->did->traced[EVENT_LEG_PASSED] > 0) && (lingers ? !reserved : rang),
+            "a caller who left on the way to an agent is not followed");
+        return;
+    }
+
     const bool cut = is_failure(reason) || reason == REASON_NO_CALL;
     audit_rule_always(x->c,
                       call_id_some(row->call) && row->partial == cut &&
@@ -389,7 +400,8 @@ static void check_new_leg(const struct change *x, const struct msg_device_event 
                           "a consultation is not linked to its call");
     } else if (e->kind == DEVICE_EVENT_RINGING) {
         const bool reserved = call->key != 0 && call_id_eq(x->was->agent.reserved, call->id);
-        const bool routed = (call->agent == x->is.device.agent || reserved) && !call->moved;
+        const bool routed =
+            (call->agent == x->is.device.agent || reserved || call->abandoned) && !call->moved;
         audit_rule_always(
             x->c,
             (leg->call_type == TCD_TYPE_ROUTED) == routed &&

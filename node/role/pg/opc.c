@@ -191,3 +191,12 @@ void opc_input(struct opc *o, const struct msg_private_input *in)
         return;
     }
 }
+
+uint32_t opc_rows_held(const struct opc *o)
+{
+    uint32_t held = 0;
+    for (uint32_t i = 1; i <= o->calls_max && o->calls_n > 0; i++) {
+        held += call_id_some(o->calls[i].id) && o->calls[i].abandoned && o->calls[i].linger_us != 0;
+    }
+    return held;
+}

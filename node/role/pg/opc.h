@@ -128,11 +128,12 @@ struct opc_call {
     uint64_t request;       /* id of the last route request */
     bool waiting;           /* that request is pending at the controller */
     bool moved;             /* was transferred */
+    bool abandoned;         /* the caller left the route point after the call was routed */
     uint32_t tries;
     uint32_t agent;    /* the agent that it is routed to: index in `agents` + 1 */
     int64_t begin_us;  /* when it was offered at the route point */
     int64_t queue_us;  /* how long it waited at the route point */
-    int64_t linger_us; /* redirected but not yet arrived: when to give up; else 0 */
+    int64_t linger_us; /* on its way to an agent: when to give up; else 0 */
     char from[NUMBER_LEN], to[NUMBER_LEN];
 };
 
@@ -191,6 +192,8 @@ int64_t opc_deadline(const struct opc *o);
 
 /* A digest of the state; it is equal on two sides with the same state. */
 uint64_t opc_state_digest(const struct opc *o);
+/* How many rows of abandoned calls wait to see whether an agent's phone still rings. */
+uint32_t opc_rows_held(const struct opc *o);
 
 /* State transfer: export everything as PRIVATE_AGENT, _DATA and _LEG, and import it. */
 void opc_state_export(const struct opc *o, void *context,

@@ -39,7 +39,7 @@ static void report_tracked(struct opc *o, const struct opc_leg *leg)
                 .kind = OPC_TRACKED, .call = leg->call, .device = leg->device, .record = record});
 }
 
-static void report_passed(struct opc *o, const struct opc_call *call, struct device_id point)
+void opc_call_passed(struct opc *o, const struct opc_call *call, struct device_id point)
 {
     const int64_t record = tcd_key((int64_t)call->icr_call_key, 0, 0);
     opc_put(o, &(struct opc_output){
@@ -49,7 +49,7 @@ static void report_passed(struct opc *o, const struct opc_call *call, struct dev
 void opc_call_arrives(struct opc *o, const struct opc_call *call)
 {
     if (call->linger_us != 0 && device_id_some(call->point)) {
-        report_passed(o, call, call->point);
+        opc_call_passed(o, call, call->point);
     }
 }
 
@@ -138,8 +138,9 @@ static struct opc_leg *begin_leg(struct opc *o, const struct msg_device_event *e
     }
 
     /* A refused call may be back at its route point before the news that it rang. */
-    const bool routed = a != NULL && (call->agent == o->devices[e->device.v].agent ||
-                                      (call->key != 0 && call_id_eq(a->reserved, call->id)));
+    const bool routed =
+        a != NULL && (call->agent == o->devices[e->device.v].agent || call->abandoned ||
+                      (call->key != 0 && call_id_eq(a->reserved, call->id)));
 
     /* The event names the agent's extension, which the caller of a routed call never dialled. */
     if (routed) {
@@ -190,6 +191,7 @@ static void offered(struct opc *o, const struct msg_device_event *e, bool snapsh
     call->begin_us = o->at_us;
     call->queue_us = 0;
     call->tries = 0;
+    call->abandoned = false;
     memcpy(call->from, e->from, sizeof call->from);
     bool known = topology_device(o->topology, e->device, &info);
     ASSERT(known);
@@ -243,7 +245,7 @@ static void redirected(struct opc *o, struct opc_leg *leg)
         call->linger_us = o->at_us + o->topology->timers.reserve_timeout.us;
         opc_wake(o, call->linger_us);
     } else {
-        report_passed(o, call, leg->device);
+        opc_call_passed(o, call, leg->device);
     }
 
     opc_table_end_leg(o, leg);
@@ -258,6 +260,12 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
         return;
     }
 
+    const bool gave_up = reason == REASON_ABANDONED || reason == REASON_HUNG_UP;
+    if (gave_up && opc_route_goes_here(call)) {
+        opc_route_abandoned(o, call, leg);
+        return;
+    }
+
     cancel_route(o, call, reason);
     opc_route_release(o, call);
 
@@ -268,7 +276,6 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
         return;
     }
 
-    bool gave_up = reason == REASON_ABANDONED || reason == REASON_HUNG_UP;
     leg->disposition = gave_up ? TCD_ABANDONED_IN_QUEUE : TCD_ABORTED;
     leg->end_us = o->at_us;
     take_route(leg, call);
@@ -278,7 +285,7 @@ static void left_point(struct opc *o, struct opc_leg *leg, enum reason reason)
     opc_table_drop_leg(o, leg);
 }
 
-/* A call was redirected to an agent and never arrived. It has no leg, so write its only row from a
+/* A call was routed to an agent and never arrived. It has no leg, so write its only row from a
  * temporary one. */
 static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason reason)
 {
@@ -305,6 +312,13 @@ static void lost_on_the_way(struct opc *o, struct opc_call *call, enum reason re
     };
     memcpy(leg.from, call->from, sizeof leg.from);
     memcpy(leg.to, call->to, sizeof leg.to);
+
+    /* The caller had left the queue before, so no failure cuts this row. */
+    if (call->abandoned) {
+        leg.disposition = TCD_ABANDONED_IN_QUEUE;
+        leg.end_us = call->begin_us + call->queue_us;
+        reason = REASON_NONE;
+    }
 
     /* Without a route point the call was only announced, and its row is another pair's. */
     if (device_id_some(call->point)) {
@@ -732,7 +746,7 @@ void opc_call_cut_all(struct opc *o, enum reason reason)
 
         cancel_route(o, call, reason);
         call->agent = 0;
-        if (call->live == 0 && call->linger_us != 0) {
+        if (call->linger_us != 0) {
             lost_on_the_way(o, call, REASON_PROVIDER_LOST);
         }
     }

@@ -63,6 +63,8 @@ void opc_agent_tick(struct opc *o);
 void opc_call_event(struct opc *o, const struct msg_device_event *event);
 /* The call is about to get a leg. If it was on its way from a route point, report its arrival. */
 void opc_call_arrives(struct opc *o, const struct opc_call *call);
+/* Log that the call has left this route point, which then has no row of it. */
+void opc_call_passed(struct opc *o, const struct opc_call *call, struct device_id point);
 void opc_call_monitored(struct opc *o, const struct msg_private_input *in);
 /* Find the call, or add it with a new ICRCallKey; NULL if the table is full. A call first seen in a
  * snapshot began before this activation, so it gets segment 1: its row continues an earlier one. */
@@ -83,6 +85,13 @@ void opc_route_unanswered(struct opc *o, struct call_id id, const struct opc_age
 void opc_route_release(struct opc *o, struct opc_call *call);
 /* Whether the call was routed to an agent of another pair, which writes its records. */
 bool opc_route_goes_elsewhere(const struct opc_call *call);
+/* Whether the side has asked the node to send the call to one of its own agents. The node's answer
+ * that the call is gone may have released that agent already. */
+bool opc_route_goes_here(const struct opc_call *call);
+/* The caller hung up at the route point after the call was routed. A node keeps the caller there
+ * until the agent's node has answered its offer, so the phone may have rung, or may ring yet. The
+ * phone's row is then the only one. Otherwise a later tick writes the row of the queue. */
+void opc_route_abandoned(struct opc *o, struct opc_call *call, struct opc_leg *leg);
 
 /* opc_kind: the call type of a leg, and the links between calls. */
 /* The call type of a leg that was neither routed nor transferred. */

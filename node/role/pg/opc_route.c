@@ -1,5 +1,7 @@
 #include "node/role/pg/opc_parts.h"
 
+#include "node/base/timeouts.h"
+
 #include <string.h>
 
 #define TURN_AWAY_AGAIN_US INT64_C(1000000)
@@ -67,6 +69,42 @@ void opc_route_release(struct opc *o, struct opc_call *call)
 bool opc_route_goes_elsewhere(const struct opc_call *call)
 {
     return !call->waiting && call->agent == 0 && call->key != 0;
+}
+
+bool opc_route_goes_here(const struct opc_call *call)
+{
+    const bool to_other_pair = call->queue_us != 0;
+    return !call->waiting && call->key != 0 && !to_other_pair &&
+           (call->agent != 0 || call->tries < OPC_ROUTE_TRIES_MAX);
+}
+
+/* Whether the phone to which the call was routed rings, or has rung, since it came to `point`. */
+static bool has_rung(struct opc *o, const struct opc_call *call, const struct opc_leg *point)
+{
+    if (call->agent == 0) {
+        return call->legs_made > point->leg;
+    }
+
+    const struct device_id phone = o->agents[call->agent - 1].info.device;
+    return opc_table_leg(o, call->id, phone) != NULL || opc_agent_was_rung(o, call, point);
+}
+
+void opc_route_abandoned(struct opc *o, struct opc_call *call, struct opc_leg *leg)
+{
+    const bool rang = has_rung(o, call, leg);
+    call->abandoned = true;
+    call->queue_us = o->at_us - leg->begin_us;
+    opc_route_release(o, call);
+
+    if (rang) {
+        opc_call_passed(o, call, leg->device);
+    } else {
+        call->linger_us = o->at_us + timeouts_mesh_us(&o->topology->timers);
+        opc_wake(o, call->linger_us);
+    }
+
+    opc_table_end_leg(o, leg);
+    opc_table_drop_leg(o, leg);
 }
 
 static void take_keys(struct opc_call *call, const struct msg_private_input *in)

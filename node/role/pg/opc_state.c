@@ -1,4 +1,5 @@
 #include "node/role/pg/opc_parts.h"
+#include "node/role/pg/tcd.h"
 
 #include "node/base/checksum.h"
 #include "node/role/pg/opc_data.h"
@@ -101,6 +102,7 @@ static void export_call(const struct opc *o, const struct opc_call *call, struct
         .tries = call->tries,
         .waiting = call->waiting,
         .moved = call->moved,
+        .disposition = call->abandoned ? TCD_ABANDONED_IN_QUEUE : TCD_NONE,
         .point = call->point,
     };
     memcpy(m->from, call->from, sizeof m->from);
@@ -283,6 +285,7 @@ static enum err import_call(struct opc *o, const struct msg_private_leg *m)
     call->tries = m->tries;
     call->waiting = m->waiting;
     call->moved = m->moved;
+    call->abandoned = m->disposition == TCD_ABANDONED_IN_QUEUE;
     call->point = m->point;
     call->agent = opc_place(o, m->agent);
     memcpy(call->from, m->from, sizeof call->from);

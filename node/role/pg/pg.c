@@ -761,6 +761,9 @@ void pg_status(const struct pg *pg, struct msg_op_pg_status *ret_status)
         .calls = pg->opc.calls_n,
         .outbox = outbox_waiting(&pg->outbox),
     };
+    if (ret_status->active) {
+        ret_status->outbox += opc_rows_held(&pg->opc);
+    }
 
     for (uint32_t i = 0; i < pg->opc.agents_n; i++) {
         ret_status->agents_logged_in += pg->opc.agents[i].state != AGENT_STATE_LOGGED_OFF;

@@ -17,6 +17,7 @@
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/timeouts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -159,6 +160,11 @@ static bool too_recent(const struct history *h, const struct ledger_entry *entry
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     int64_t rows = expect_wrapup_max_us(h) + TOLERANCE_RECORD_DELIVERY_US;
+    if (entry->none_due) {
+        rows +=
+            timeouts_mesh_us(&h->topology->timers); /* a side waits for a ring of a routed call */
+    }
+
     int64_t ended =
         entry->at_route_point ? leg->end_us : history_busy_until(h, leg->device, leg->end_us);
     return ledger_may_be_pending(h, ended, max(rows, log_delay_us(h))) ||

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/ledger/surplus.h"
 
 #include "node/base/event_values.h"
+#include "node/base/timeouts.h"
 
 /* Cisco's CallDisposition. */
 enum { ABANDONED_IN_QUEUE = 2, ABANDONED_RING = 3 };
@@ -90,9 +91,9 @@ static bool completes_too_many(const struct history *h, const struct event *writ
 
 /* ---- A caller gives up once ---- */
 
-/* Whether the side awaited the ring that the record describes. It awaits one for reserve_timeout
- * after it has routed the call. A later ring, as from a node that had hung, may rightly follow the
- * record of the queue. */
+/* Whether the side awaited the ring that the record describes. It awaits one for at least a mesh
+ * timeout after it has routed the call. A later ring, as from a node that had hung, may rightly
+ * follow the record of the queue. */
 static bool awaited_ring(const struct history *h, const struct event *written)
 {
     int64_t until = INT64_MIN;
@@ -104,7 +105,7 @@ static bool awaited_ring(const struct history *h, const struct event *written)
             asked = own;
             until = INT64_MIN;
         } else if (e->kind == EVENT_ROUTED && asked && device_id_eq(e->device, written->device)) {
-            until = e->at.us + h->topology->timers.reserve_timeout.us;
+            until = e->at.us + timeouts_mesh_us(&h->topology->timers);
         } else if (e->kind == EVENT_LEG_TRACKED && own &&
                    event_record_key(e) == event_record_key(written)) {
             return e->at.us < until;

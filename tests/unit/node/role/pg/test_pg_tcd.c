@@ -123,6 +123,76 @@ TEST(test_pg_tcd__call_abandoned_in_the_queue_gets_a_row)
     pg_world_free(w);
 }
 
+/* The call is routed after 800 ms in the queue. Its node has not yet heard that the phone rings. */
+static struct pg_world *just_routed(void)
+{
+    struct pg_world *w = ready();
+    pg_world_event(w, A, DEVICE_EVENT_OFFERED, pg_world_point(w), CALL, REASON_NONE);
+    pg_world_run(w, 800);
+    pg_world_label(w, A, 0);
+    return w;
+}
+
+static void caller_leaves_the_queue(struct pg_world *w)
+{
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, pg_world_point(w), CALL, REASON_ABANDONED);
+}
+
+/* The news of the hang-up may come before the ring, during it, or after it. */
+TEST(test_pg_tcd__a_caller_who_leaves_as_the_phone_rings_has_only_the_row_of_the_phone)
+{
+    for (int turn = 0; turn < 3; turn++) {
+        struct pg_world *w = just_routed();
+        const enum device_event at_phone[] = {DEVICE_EVENT_RINGING, DEVICE_EVENT_DISCONNECTED};
+        for (int i = 0; i < 3; i++) {
+            if (i == turn) {
+                caller_leaves_the_queue(w);
+            } else {
+                pg_world_event(w, A, at_phone[i - (i > turn)], phone, CALL, REASON_ABANDONED);
+            }
+        }
+        pg_world_run(w, 8000);
+
+        assert_int_equal(only_row(w)->disposition, 3);
+        assert_int_equal(only_row(w)->call_type, 2);
+        assert_int_not_equal(only_row(w)->key, 0);
+        assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+        assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+        pg_world_free(w);
+    }
+}
+
+TEST(test_pg_tcd__a_routed_caller_who_leaves_before_any_ring_has_the_row_of_the_queue)
+{
+    struct pg_world *w = just_routed();
+    struct msg_op_pg_status status;
+
+    caller_leaves_the_queue(w);
+    pg_world_run(w, 100);
+    pg_status(&w->sides[A].pg, &status);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    assert_int_equal(status.outbox, outbox_waiting(&w->sides[A].pg.outbox) + 1);
+
+    pg_world_run(w, 8000);
+    assert_int_equal(only_row(w)->disposition, 2);
+    assert_int_equal(only_row(w)->abandon_ms, 800);
+    assert_int_equal(w->sides[A].pg.opc.calls_n, 0);
+    pg_world_free(w);
+}
+
+TEST(test_pg_tcd__a_failure_does_not_cut_the_row_of_a_caller_who_has_left)
+{
+    struct pg_world *w = just_routed();
+
+    caller_leaves_the_queue(w);
+    pg_world_cti(w, A, false);
+    pg_world_run(w, 900); /* less than the side would wait for a ring */
+
+    assert_int_equal(only_row(w)->disposition, 2);
+    assert_false(only_row(w)->partial);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__a_refusal_that_overtakes_the_redirection_leaves_one_row)
 {
     struct pg_world *w = ready();
