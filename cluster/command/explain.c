@@ -189,7 +189,8 @@ static void offer_scenario_words(struct search *s)
         offer(s, "what a scenario needs of a site", needs[i].word, needs[i].meaning);
     }
 
-#define STEP(name, word, must, may, meaning) offer(s, "step of a scenario", #word, meaning);
+#define STEP(name, word, need, effect, must, may, meaning) \
+    offer(s, "step of a scenario", #word, meaning);
     SCENARIO_STEP_MAP(STEP)
 #undef STEP
 #define ROLE(name, word, meaning) offer(s, "whom commands mean", word, meaning);

@@ -17,6 +17,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#define SEED_STRIDE UINT64_C(0xd1342543de82ef95) /* keeps the streams of two seeds far apart */
+
 struct sim_life {
     enum proc_kind kind;
     struct process process;
@@ -50,7 +52,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
 
     struct sim_raft_config raft = {.self = c->self,
                                    .disk = c->disk,
-                                   .seed = c->seed,
+                                   .seed = c->seed + c->raft.timer_seed * SEED_STRIDE,
                                    .context = c->context,
                                    .now = c->now,
                                    .send = c->send};
@@ -84,6 +86,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     l->options = c->raft;
     l->watch.timers = c->raft.trace_messages;
     replica->round_trip.us = 2 * c->raft.latency.us;
+    replica->timers_held = c->raft.timers_held;
     if (c->abstains) {
         replica_rejoin_begin(replica, WIPED_WHY_EMPTY);
     }

@@ -96,9 +96,11 @@ static void schedule_turn(struct sim_members *s)
 {
     struct sim_shared *g = s->shared;
     if (!s->awake && (s->leaving | s->joining | s->to_empty) != 0) {
+        /* In an exercise, each entry of a change gets everywhere before the next. */
+        const bool is_slow = g->raft.timers_held != NULL && *g->raft.timers_held;
+        const int64_t us = is_slow ? ASK_US_MAX : rand_between(&g->rand, 1, ASK_US_MAX);
         s->awake = true;
-        sim_heap_push(&g->heap, g->heap.now_us + rand_between(&g->rand, 1, ASK_US_MAX), on_turn, s,
-                      NULL, 0);
+        sim_heap_push(&g->heap, g->heap.now_us + us, on_turn, s, NULL, 0);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "cluster/sim/sim_pages.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -374,6 +375,9 @@ enum err sim_net_send(struct sim_net *net, struct proc_id from, struct proc_id t
         return ERR_UNKNOWN;
     }
 
+    if (link == SIM_NET_RAFT && proc_set_has(net->losing[from.v], to)) {
+        return ERR_OK;
+    }
     if (path_of(net, c, end)->refusals > 0) {
         sim_heap_push(net->config.heap, now_of(net), on_closed, net, c,
                       (uint64_t)c->generation << 1 | (uint64_t)end);
@@ -491,16 +495,48 @@ void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, u
     try_later(net, c, 0);
 }
 
-void sim_net_redial(struct sim_net *net, struct proc_id to, int64_t us)
+static void mend_way(struct sim_net *net, struct conn *c, int from)
+{
+    if (c->link == SIM_NET_RAFT) {
+        drop_held(net, &c->ways[from]);
+    } else {
+        sim_net_resend_flush(net, c, from); /* a session tolerates no gap */
+    }
+}
+
+void sim_net_mend(struct sim_net *net, int64_t us)
 {
     for (size_t i = 0; i < net->list_n; i++) {
         struct conn *c = net->list[i];
-        if (proc_id_eq(c->ends[LISTENER], to) && c->dialled && !c->open[DIALLER]) {
+        if (!c->dialled || !way_is_open(net, c, DIALLER) || !way_is_open(net, c, LISTENER) ||
+            !net->procs[c->ends[LISTENER].v].up) {
+            continue;
+        }
+
+        if (!c->open[LISTENER]) {
+            sim_net_notice_close(net, c, DIALLER);
+        }
+        if (c->open[DIALLER]) {
+            mend_way(net, c, DIALLER);
+            mend_way(net, c, LISTENER);
+        } else {
             c->dial++;
             c->retry_us = RETRY_MIN_US;
             try_later(net, c, us);
         }
     }
+}
+
+void sim_net_lose(struct sim_net *net, uint64_t from, uint64_t to)
+{
+    PROC_SET_EACH (id, from) {
+        net->losing[id.v] |= to;
+    }
+}
+
+void sim_net_end_loss(struct sim_net *net)
+{
+    memset(net->losing, 0, sizeof net->losing);
 }
 
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,

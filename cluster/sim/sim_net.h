@@ -89,8 +89,13 @@ bool sim_net_answers(const struct sim_net *net, struct proc_id proc);
 
 void sim_net_listen(struct sim_net *net, struct proc_id proc, uint32_t link, bool on);
 void sim_net_dial(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link);
-/* All who wait to dial the process again do so after `us`. */
-void sim_net_redial(struct sim_net *net, struct proc_id to, int64_t us);
+/* Make the network that of a textbook after a heal: Raft's messages that were sent into a cut are
+ * lost, and every connection that can work again is dialled after `us`. */
+void sim_net_mend(struct sim_net *net, int64_t us);
+/* Lose each Raft message that one of the processes `from` sends to one of `to`, until
+ * sim_net_end_loss. */
+void sim_net_lose(struct sim_net *net, uint64_t from, uint64_t to);
+void sim_net_end_loss(struct sim_net *net);
 /* Close the connection and stop redialling. With `linger`, data already sent still arrives. */
 void sim_net_hang_up(struct sim_net *net, struct proc_id from, struct proc_id to, uint32_t link,
                      bool linger);

@@ -55,6 +55,7 @@ struct sim_net {
     struct sim_net_stats stats;
     uint32_t numbered; /* libraft messages so far */
     struct sim_net_flight last_flight;
+    uint64_t losing[PROCS]; /* by sender: the receivers of sim_net_lose */
 };
 
 static inline int64_t now_of(const struct sim_net *net)

@@ -14,6 +14,8 @@ struct sim_raft_options {
     struct duration latency; /* added to every message, so that it can be seen in flight */
     uint32_t batch;          /* unconfirmed entries that a leader sends; 0: libraft's default */
     bool counts_old_terms;   /* the planted bug of sim_bug */
+    const bool *timers_held; /* borrowed; may be NULL (replica_timers_held) */
+    uint64_t timer_seed;     /* varies the election timeouts, and nothing else */
     struct sim_era *era;     /* of the last recovery; sim_world sets it, and it may be NULL */
 };
 

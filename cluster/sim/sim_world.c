@@ -268,6 +268,11 @@ void sim_world_change_member(struct sim_world *w, struct proc_id node, bool vote
     }
 }
 
+bool sim_world_is_changing(const struct sim_world *w, struct proc_id node)
+{
+    return proc_set_has(w->members.leaving | w->members.joining, node);
+}
+
 static void on_restart(void *self, void *data, uint64_t number)
 {
     (void)data;

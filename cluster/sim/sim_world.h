@@ -42,6 +42,8 @@ bool sim_world_inject(struct sim_world *w, const struct sim_fault *fault);
 void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
 /* Make a node a voter or a spare, in as many steps as that takes. */
 void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes);
+/* Whether such a change is still under way. */
+bool sim_world_is_changing(const struct sim_world *w, struct proc_id node);
 /* As `rehome raft recover`: stop the `reached` nodes, which must run and include the survivor, and
  * start them in a new era. false: the survivor's log cannot be read, and no era begins. */
 bool sim_world_recover(struct sim_world *w, struct proc_id survivor, uint64_t reached);

@@ -578,6 +578,9 @@ static void time_out(struct node *n, struct proc_id peer, uint64_t id, enum time
     if (manner == TIME_OUT_WITH_LEADER) {
         replica_insist(&n->member.replica);
         done(n, peer, id, REASON_NONE, 0, "");
+    } else if (manner == TIME_OUT_SILENCE) {
+        replica_forget_leader(&n->member.replica);
+        done(n, peer, id, REASON_NONE, 0, "");
     } else if (replica_time_out(&n->member.replica) == ERR_OK) {
         done(n, peer, id, REASON_NONE, 0, "");
     } else {

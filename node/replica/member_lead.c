@@ -200,9 +200,22 @@ bool member_lead_ignores(const struct member *m, struct proc_id node)
     return m->serving && members_of(replica_members(&m->replica), node) == MEMBERSHIP_SPARE;
 }
 
+/* While an exercise holds the timers, no silence counts. Otherwise an entry that declares a node
+ * dead would depend on how long the steps happen to take. */
+static void hold_silences(struct member *m, struct instant now)
+{
+    m->served_since = now;
+    for (uint32_t i = 0; i < m->config.topology->procs_n; i++) {
+        m->peers[i].counted = now;
+    }
+}
+
 void member_lead_tick(struct member *m, struct instant now)
 {
     dismiss_spares(m);
+    if (replica_timers_held(&m->replica)) {
+        hold_silences(m, now);
+    }
 
     if (m->serving && !member_has_lease(m, now) && !PLANTED(STALE_REVOKE)) {
         /* A leader without a lease hears no majority on LINK_MEMBER, so it can neither detect dead

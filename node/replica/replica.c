@@ -405,6 +405,16 @@ void replica_ask_unopposed(struct replica *r)
     r->unopposed_until = r->config.io->time(r->config.io) + r->raft.election_timeout;
 }
 
+bool replica_timers_held(const struct replica *r)
+{
+    return r->timers_held != NULL && *r->timers_held;
+}
+
+void replica_forget_leader(struct replica *r)
+{
+    replica_seam_forget_leader(r);
+}
+
 enum err replica_time_out(struct replica *r)
 {
     if (!r->running || raft_state(&r->raft) == RAFT_LEADER ||

@@ -159,6 +159,8 @@ struct replica {
     enum raft_role standing;   /* as last noticed */
     uint64_t term;             /* as last noticed */
 
+    const bool *timers_held; /* borrowed; may be NULL. See replica_timers_held. */
+
     bool ticked;        /* the first tick has run */
     unsigned drawn;     /* libraft's random state when the seam last drew a timeout */
     uint64_t lost_term; /* the term in which the leader's connection closed */
@@ -230,6 +232,13 @@ MUST_CHECK enum err replica_time_out(struct replica *r);
 /* For one election timeout, ask for votes as after a handover: no voter may refuse because it has
  * just heard a leader. */
 void replica_ask_unopposed(struct replica *r);
+
+/* Whether a simulated exercise holds the election timers. Until it lets them run, only
+ * replica_time_out begins an election, and a leader without a majority goes on leading. */
+bool replica_timers_held(const struct replica *r);
+
+/* Forget the leader, as after an election timeout without a message from it. */
+void replica_forget_leader(struct replica *r);
 
 /* Take a snapshot with the next tick, unless the last one holds all that is applied. */
 void replica_compact(struct replica *r);

@@ -12,8 +12,8 @@ _Static_assert(MAX_op_follower >= NODES_MAX,
                "every follower has a row, and so has the node itself");
 
 /* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot) or its
- * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. We only
- * read them, for display. */
+ * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. A real
+ * node only reads them, for display. */
 struct private_progress {
     unsigned short state;
     uint64_t next_index;
@@ -176,8 +176,27 @@ static void trace(const struct replica *r, enum event_kind kind, struct proc_id 
                                                  .value2 = (int64_t)value2});
 }
 
+/* After a cut, libraft probes a follower until that confirms a new entry, and sends it this entry
+ * only with the next heartbeat. In an exercise, a write must leave for all followers at once. */
+static void end_probes(struct replica *r)
+{
+    struct private_progress *all = (void *)r->raft.leader_state.progress;
+    for (unsigned i = 0; i < r->raft.configuration.n; i++) {
+        const raft_id id = r->raft.configuration.servers[i].id;
+        const struct replica_follower *f = follower_of(r, id);
+        if (f != NULL && progress_at(r, i) == PROGRESS_PROBE && is_responsive(r, f) &&
+            f->stored == replica_last(r) && all[i].next_index == f->stored + 1) {
+            all[i].state = PROGRESS_PIPELINE - PROGRESS_PROBE;
+        }
+    }
+}
+
 void replica_progress_poll(struct replica *r)
 {
+    if (replica_timers_held(r)) {
+        end_probes(r);
+    }
+
     struct msg_op_follower all[MAX_op_follower];
     const uint32_t n = replica_progress_list(r, all);
     for (uint32_t i = 0; i < n; i++) {

@@ -612,6 +612,23 @@ static void extend_contact_window(struct replica *r)
     r->raft.election_timer_start = due > r->led_since + timeout ? due - timeout : r->led_since;
 }
 
+/* Let no election timer get older than a heartbeat. A follower that hears its leader is not
+ * affected, so its timer is true when the timers run again. A leader's timer stops just before it
+ * would step down, because it also says since when a follower must have answered. */
+static void hold_timer(struct replica *r)
+{
+    struct raft *raft = &r->raft;
+    const uint64_t now = r->config.io->time(r->config.io);
+    uint64_t age = min(raft->heartbeat_timeout, raft->election_timeout / 2);
+    if (raft->state == RAFT_LEADER) {
+        age = raft->election_timeout - 1;
+    }
+
+    if (raft->election_timer_start + age < now) {
+        raft->election_timer_start = now - age;
+    }
+}
+
 /* After a failed election, libraft 0.22.1 reuses the candidate's flags (timeoutCandidate,
  * src/timeout.c): it skips the pre-vote if it won the last one, and keeps disrupt_leader from a
  * leadership transfer. A candidate that cannot win would raise the cluster's term for ever, so
@@ -633,6 +650,9 @@ static void seam_tick(struct raft_io *io)
         extend_contact_window(r);
     } else if (replica_members_stays_out(r)) {
         r->raft.election_timer_start = io->time(io); /* so it never campaigns */
+    }
+    if (replica_timers_held(r)) {
+        hold_timer(r);
     }
     r->ticked_at = io->time(io);
 

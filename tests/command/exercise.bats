@@ -43,6 +43,102 @@ refused() {
     [ "$output" = "13 exercises with 100 seeds each, 0 wrong" ]
 }
 
+# bats test_tags=computes
+@test "exercise: drawn exercises get the answer of a model of Raft, for any seed" {
+    run -0 "$EXERCISES/draw.py" 1 30
+    [ "$output" = "30 drawn exercises, 0 wrong" ]
+}
+
+# bats test_tags=computes,long
+@test "exercise: so do 500 more" {
+    run -0 "$EXERCISES/draw.py" 31 530
+}
+
+# bats test_tags=computes
+@test "exercise: a change of the members is committed before the next step, or the run does not pass" {
+    file 'servers: 5' 'when:' '  - {step: remove, target: S5}' '  - {step: remove, target: S4}' '  - {step: break, target: S1}' \
+        '  - {step: break, target: S2}' '  - {step: time_out, target: S3}' '  - {step: write, target: S3, value: 5}'
+    passes
+    jq_true '.raft | (.elections[-1] | .votes == ["S3"] and .won == false) and .operations[0].outcome == "refused"' <<<"$output"
+
+    file 'servers: 3' 'when: [{step: cut, sides: S1 / rest}, {step: break, target: S2}, {step: remove, target: S3}]'
+    run -3 play
+    [[ "$output" == *"the change of S3 is not committed"*"Change that step"* ]]
+
+    file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: promote, target: S4}]'
+    run -3 play
+    [[ "$output" == *"S4 stays a standby"* ]]
+
+    file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: remove, target: S1}, {step: promote, target: S4}]'
+    passes
+    jq_true '.raft | [.elections[] | [.step, .by]] == [[null, "step"], [1, "step"]] and .logs[3].state == "follower"' <<<"$output"
+}
+
+# bats test_tags=computes
+@test "exercise: a time_out in a cut overrides no leader after the heal" {
+    file 'servers: 3' 'raft: {pre_vote: true}' 'when:' '  - {step: cut, sides: S3 / S1}' '  - {step: cut, sides: S3 / S2}' \
+        '  - {step: time_out, target: S3}' '  - {step: heal, sides: S3 / S2}' '  - {step: time_out, target: S3}' '  - {step: heal}'
+    passes
+    jq_true '.raft | all(.logs[]; .term == 2) and
+        [.pre_votes[] | select(.candidate == "S3") | [.step, .votes, [.refused[].why]]] == [[3, ["S3"], []], [5, ["S3"], ["leader"]]]' <<<"$output"
+}
+
+# bats test_tags=computes
+@test "exercise: no read saves an entry that is lost without it" {
+    for kind in local linearizable; do
+        file 'servers: 5' 'raft: {reads: index}' 'when:' '  - {step: write, target: S1, value: 1}' '  - {step: drop, sides: "S1 / S3,S4,S5"}' \
+            "  - {step: read, target: S2, read: $kind}" "  - {step: read, target: S1, read: $kind}" '  - {step: break, target: S1}' \
+            '  - {step: break, target: S2}' '  - {step: time_out, target: S3}' '  - {step: read, target: S3, value: off}'
+        passes
+    done
+}
+
+# bats test_tags=computes
+@test "exercise: entries that a snapshot replaces are overwritten, under the step that caused it" {
+    file 'raft: {snapshot_keeps: 1}' 'logs:' '  - {node: S1, terms: [1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2]}' '  - {node: S2, terms: [1, 2, 3]}' \
+        '  - {node: S3, terms: [1, 2, 3]}' 'when:' '  - {step: break, target: S1}' '  - {step: time_out, target: S2}' \
+        '  - {step: write, target: S2, value: 31}' '  - {step: snapshot, target: S2}' '  - {step: heal}'
+    passes
+    jq_true '[.raft.logs[].overwritten] == [[range(3; 12)], [], []]' <<<"$output"
+
+    run -0 play
+    [[ "$output" == *"5  heal"*"S1  loses entries 3-11 to the leader's snapshot"* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: each write and read has one row, whatever became of it" {
+    file 'servers: 4' 'when:' '  - {step: remove, target: S4}' '  - {step: break, target: S3, how: hang}' '  - {step: read, target: S3, read: local}' \
+        '  - {step: break, target: S3}' '  - {step: write, target: S3, value: 1}' '  - {step: heal}' '  - {step: entries, count: 2}' \
+        '  - {step: read, target: S3, read: local}' '  - {step: read, target: S4}'
+    passes
+    jq_true '[.raft.operations[] | [.step, .outcome]] == [[3, "unknown"], [5, "refused"], [8, "ok"], [9, "refused"]]' <<<"$output"
+}
+
+# bats test_tags=computes
+@test "exercise: an election says what began it, and one that is still running is not lost" {
+    file 'servers: 3' 'when: [{step: break, target: S1}, {step: look_on, within: 2s}]'
+    passes
+    jq_true '.raft.elections | .[0].step == null and length > 1 and all(.[1:][]; .by == "timer" and .step == 2)' <<<"$output"
+
+    file 'servers: 3' 'when: [{step: time_out, target: S1}, {step: look_on, within: 5ms}]' 'finally: [{step: look_on, within: 1ms}]'
+    play ./mine.yaml --json | jq_true '[.raft.elections[] | [.won, .by, .step]] == [[null, "step", 1]]'
+}
+
+# bats test_tags=computes
+@test "exercise: restart and lead end on servers alone, also under a workload" {
+    file 'servers: 3' 'when: [{step: write, target: S1, value: 21}, {step: restart}, {step: read, target: S2, value: 21}]'
+    passes
+
+    file 'servers: 3' 'reads: 50' 'writes: 20' 'when:' '  - {step: lead, target: S2}' '  - {step: look_on, within: 300ms}' \
+        '  - {step: lead, target: S3}' '  - {step: look_on, within: 300ms}' '  - {step: lead, target: S1}'
+    passes
+    jq_true '[.raft.elections[].candidate] == ["S1", "S2", "S3", "S1"]' <<<"$output"
+
+    file 'logs: [{node: S1, terms: [1]}, {node: S2, terms: [1, 2]}, {node: S3, terms: [1, 2]}]' 'when: [{step: lead, target: S1}]'
+    passes
+    jq_true '.raft.logs[0].state == "leader"' <<<"$output"
+}
+
 # bats test_tags=main
 @test "exercise: the ending and the report tell the elections, the requests and the logs, and no phone" {
     run -0 play "$EXERCISES/longest-log.yaml"
@@ -50,10 +146,10 @@ refused() {
     [[ "$output" == *"S1 follower  [1, 3, 5, 5] commit 4, entries 2-3 overwritten"* ]]
 
     run -0 play "$EXERCISES/deposed-leader.yaml" --report run
-    [[ "$output" == *"S1 loses each time, as it reaches no majority"* ]]
+    [[ "$output" == *"3      write S2"*"wins with 2 of 3 votes: S2, S3 (by its timer)"*"no answer from S1"*"4      read S1"* ]]
     [[ "$output" == *"local read of 1001: 21, which is stale"*"linearizable read of 1001: refused"*"Reads: 1 of 2 stale, 1 refused."* ]]
     [[ "$output" != *phone* && "$output" != *warning* ]]
-    grep -q '<td>local read of 1001: 21, which is stale' run/report.html
+    grep -q 'local read of 1001: 21, which is stale' run/report.html
 
     "$REHOME" check run --json | jq_true '.raft.operations[2].stale and all(.checks[]; .id | test("LIVE|HOME|TCD") | not)'
 }
@@ -93,7 +189,11 @@ refused() {
 @test "exercise: a candidate that loses with a majority of the votes is told why" {
     file 'servers: 3' 'when: [{step: cut, sides: "S2,S3 / S1", one_way: true}, {step: time_out, target: S1}]'
     run -0 play
-    [[ "$output" == *"S1 loses with 3 of 3 votes"*"but too few of them reach it in time"*"term 3"* ]]
+    [[ "$output" == *"S1 loses with 3 of 3 votes"*"but too few of them reach it"*"term 3"* ]]
+
+    file 'servers: 3' 'when: [{step: time_out, target: S1}, {step: look_on, within: 15ms}, {step: break, target: S1}]'
+    run -0 play
+    [[ "$output" == *"S1 loses with 3 of 3 votes"*"but too few of them reach it before it goes down"* ]]
 
     run -0 play "$EXERCISES/split-vote.yaml"
     [[ "$output" != *"too few"* ]]
@@ -203,6 +303,9 @@ refused() {
     file 'servers: 5' 'raft: {voters: 3}' 'when: [{step: write, target: S1, value: 1}]'
     run -0 play
     [[ "$output" == *"S3 follower"*"S4 standby"*"S5 standby"* ]]
+
+    file 'servers: 5' 'raft: {voters: 3}' 'when: [{step: remove, target: S5}]'
+    play ./mine.yaml --json | jq_true '[.raft.logs[].state] == ["leader", "follower", "follower", "standby", "spare"]'
 }
 
 # bats test_tags=computes

@@ -15,6 +15,7 @@ rehome_library(runner
         scenario_overtime.c
         scenario_pace.c
         scenario_phases.c
+        scenario_reach.c
         scenario_request.c
         scenario_run.c
         scenario_sim.c

@@ -4,7 +4,6 @@
 #include "cluster/lab/breaking/target.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
-#include "node/base/raft_only.h"
 #include "proto/time_out.h"
 
 #include <string.h>
@@ -94,7 +93,7 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
         f->cut.net = step->net;
         f->cut.reject = step->reject;
         f->cut.one_way = step->one_way;
-        if (step->text[0] == '\0' && raft_only(t)) {
+        if (step->text[0] == '\0' && st->pace.is_on) {
             snprintf(st->detail, sizeof st->detail, "%.*s", (int)sizeof st->detail - 1,
                      step->sides);
         }
@@ -151,7 +150,7 @@ static int make(struct scenario_step_state *st, struct scenario_fault *f)
     int64_t t0_us = 0;
     scenario_break_allow_split(st);
     int code = st->ops->make(st->ops->context, f, &t0_us);
-    const bool is_told = st->ops->writes_events && !raft_only(&st->cluster->topology);
+    const bool is_told = st->ops->writes_events && !st->pace.is_on;
     if (code == OUTCOME_DONE && is_told && st->narrate == NULL) {
         st->narrate = narrate_new(st->cluster, t0_us, st->quiet);
     }

@@ -10,7 +10,6 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-#include "node/base/raft_only.h"
 
 #include <stdlib.h>
 
@@ -135,6 +134,7 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
         return outcome_error(OUTCOME_CONFIG, NULL, "%s is not a node", step->target);
     }
     snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, node));
+    st->pace.subject = node;
 
     if (step->step == SCENARIO_ADD || step->step == SCENARIO_REMOVE) {
         return change_member(st, node, step->step == SCENARIO_ADD);
@@ -151,7 +151,7 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
     if (step->step == SCENARIO_READ) {
         return scenario_request_read(st, step, node);
     }
-    if (step->step == SCENARIO_TIME_OUT && raft_only(t)) {
+    if (step->step == SCENARIO_TIME_OUT && st->pace.is_on) {
         return scenario_pace_time_out(st, node);
     }
 
@@ -163,7 +163,7 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
 int scenario_order_lead(struct scenario_step_state *st, const struct scenario_step *step,
                         int64_t until_us)
 {
-    if (raft_only(&st->cluster->topology)) {
+    if (st->pace.is_on) {
         return scenario_pace_lead(st, step, until_us);
     }
 
@@ -221,6 +221,7 @@ static int tamper(struct scenario_step_state *st, const struct scenario_step *st
     }
 
     if (n > 0) {
+        scenario_pace_tampered(st, step, from, to);
         return OUTCOME_DONE;
     }
     if (step->message != 0) {

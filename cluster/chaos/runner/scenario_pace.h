@@ -1,18 +1,38 @@
-/* scenario_pace: when the steps of an exercise begin, in a cluster that has only Raft.
+/* scenario_pace: a step gets what it needs before it begins, and has had its effect when it ends.
+ * SCENARIO_STEP_MAP names both for each step.
  *
- * An exercise tells its steps as a textbook does: each has had its effect before the next. So a
- * step waits for the election or the replication that the one before it has begun. Nothing waits
- * beside a step that takes time into its own hands, such as `look_on` or `drop`. */
+ * On any site, a step that needs a leader waits for one, and a change of the members lasts until it
+ * is committed. A cluster that has only Raft plays its steps as a textbook tells them: each waits
+ * for the ballot or the replication that it has begun. There are two exceptions.
+ *
+ *   - Two faults in a row happen together, and so do two `time_out`, or two steps on messages.
+ *   - A step that keeps its own time, such as `look_on`, or that acts on messages in flight, such as
+ *     `drop`, begins at once.
+ *
+ * A step without an effect, such as a local read, does not count as the next one.
+ *
+ * The simulation holds the election timers of such a cluster, except while a step needs time or a
+ * leader. So the steps alone decide who stands. A lesson or an action sets its own pace. */
 #ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_PACE_H
 #define CLUSTER_CHAOS_RUNNER_SCENARIO_PACE_H
 
 #include "cluster/chaos/runner/scenario_step.h"
 
-/* Let the time pass that must pass before the step. A lesson or an action sets its own pace. */
-void scenario_pace_await(struct scenario_step_state *st, const struct scenario_step *step);
-/* Wait only for the leader that the step needs. That is for given logs on a site with phones, where
- * the steps begin before any election too. */
-void scenario_pace_await_leader(struct scenario_step_state *st, const struct scenario_step *step);
+/* Call these before the first step of the phases, and after the last. */
+void scenario_pace_init(struct scenario_step_state *st);
+void scenario_pace_end(struct scenario_step_state *st);
+
+/* Give the step what it needs. If no leader comes, the step itself finds that out. */
+void scenario_pace_begin(struct scenario_step_state *st, const struct scenario_step *step);
+/* Wait for the effect of a step that was done. OUTCOME_NO, printed: it cannot come. */
+MUST_CHECK int scenario_pace_finish(struct scenario_step_state *st,
+                                    const struct scenario_step *step);
+/* The effect of the next step; NONE at the end of a phase, or if the steps are not paced. */
+enum scenario_effect scenario_pace_next_effect(const struct scenario_step_state *st);
+
+/* The step has changed messages from the nodes `from` to the nodes `to`. */
+void scenario_pace_tampered(struct scenario_step_state *st, const struct scenario_step *step,
+                            uint64_t from, uint64_t to);
 /* The step `time_out`; `cluster_status` must be fresh. Prints any error. */
 MUST_CHECK int scenario_pace_time_out(struct scenario_step_state *st, struct proc_id node);
 /* The step `lead`, which holds an election if nobody can hand over. Outcomes as

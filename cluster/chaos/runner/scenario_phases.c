@@ -11,7 +11,6 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/recording/json_text.h"
 #include "node/base/minmax.h"
-#include "node/base/raft_only.h"
 #include "node/config/topology_file.h"
 
 #include <stdio.h>
@@ -65,22 +64,41 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
     }
 }
 
-/* Run a step. An error that it would print becomes the reason for its failure instead. */
+/* Keep a step for the answer of an exercise (raft_steps.h). */
+static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us)
+{
+    char line[SCENARIO_STEPS_LINE_LEN];
+    json_t *one = json_pack(
+        "{s:s, s:I, s:o, s:I}", "phase", p->phase, "number", (json_int_t)p->number, "text",
+        json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
+
+    /* A leader that is to be removed hands over first. */
+    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE) {
+        json_object_set_new(one, "hands_over_us", json_integer(max(p->state.pace.led_us, at_us)));
+    }
+    json_array_append_new(p->played, one);
+}
+
+/* Run a step until its effect is there. An error that it would print becomes the reason for its
+ * failure instead. */
 static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
-    if (raft_only(&p->state.cluster->topology)) {
-        scenario_pace_await(&p->state, step);
-    } else if (p->state.scenario->logs_count > 0) {
-        scenario_pace_await_leader(&p->state, step);
-    }
+    const int64_t at_us = now_us(p);
+    scenario_pace_begin(&p->state, step);
 
     outcome_capture(error, sizeof error);
     int code = scenario_step_run(&p->state, step);
+    if (code == OUTCOME_DONE) {
+        code = scenario_pace_finish(&p->state, step);
+    }
     outcome_capture(NULL, 0);
     scenario_step_wait_end(&p->state);
 
-    if (p->state.why[0] == '\0') {
+    if (p->state.pace.is_on) {
+        note_played(p, step, at_us);
+    }
+    if (code != OUTCOME_DONE && p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);
     }
     return code;
@@ -88,10 +106,10 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
 
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
 
-/* Break one process, heal it, and wait until the cluster has recovered. */
+/* Break one process, heal it, and wait until all that the site has is back. */
 static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
 {
-    struct scenario_step steps[] = {
+    static const struct scenario_step parts[] = {
         {.step = SCENARIO_BREAK, .text = "one goes"},
         {.step = SCENARIO_HEAL, .text = "it is back"},
         {.step = SCENARIO_QUORUM, .text = "all nodes have a lease"},
@@ -100,11 +118,17 @@ static int restart_one(struct scenario_phases *p, const struct scenario_step *al
         {.step = SCENARIO_PG_BACK, .text = "one of them is active"},
         {.step = SCENARIO_ROUTED, .text = "calls are routed"},
     };
-    const uint32_t n = sizeof steps / sizeof steps[0];
+    struct scenario_step steps[sizeof parts / sizeof parts[0]];
+    uint32_t n = 0;
 
-    for (uint32_t i = 0; i < n; i++) {
-        snprintf(steps[i].within, sizeof steps[i].within, "%s", all->within);
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        const bool lacks_calls = parts[i].step == SCENARIO_ROUTED && p->state.traffic_off;
+        if (scenario_steps_lack(&parts[i], &p->state.cluster->topology) == NULL && !lacks_calls) {
+            steps[n] = parts[i];
+            memcpy(steps[n++].within, all->within, sizeof all->within);
+        }
     }
+
     snprintf(steps[0].target, sizeof steps[0].target, "%s", name);
     return run_steps(p, steps, n);
 }
@@ -132,7 +156,42 @@ static bool is_played(const struct scenario_phases *p, const struct scenario_ste
     return step->under[0] == '\0' || strcmp(step->under, policy) == 0;
 }
 
-/* Run the steps of one phase. A step that times out is noted and the run continues, so that later
+/* Tell the pace which of the steps from `first` on come next. */
+static void look_ahead(struct scenario_phases *p, const struct scenario_step *first,
+                       const struct scenario_step *end)
+{
+    struct scenario_pace *pace = &p->state.pace;
+    pace->following = pace->next = NULL;
+
+    for (const struct scenario_step *step = first; step < end && pace->next == NULL; step++) {
+        if (!is_played(p, step)) {
+            continue;
+        }
+        if (pace->following == NULL) {
+            pace->following = step;
+        }
+        if (scenario_steps_effect(p->state.scenario, step) != SCENARIO_EFFECT_NONE) {
+            pace->next = step;
+        }
+    }
+}
+
+/* The steps `quiet` and `settled` wait for a cluster at rest. */
+static void end_workload(struct scenario_phases *p, const struct scenario_step *step)
+{
+    if (step->step == SCENARIO_QUIET || step->step == SCENARIO_SETTLED) {
+        scenario_workload_end(&p->state);
+    }
+
+    /* The client's last writes change the registry, so their time is not the step's. They may need
+     * an election. */
+    if (step->step == SCENARIO_SETTLED && !scenario_file_is_random(p->state.scenario)) {
+        p->state.pace.timers_held = false;
+        scenario_workload_await(&p->state);
+    }
+}
+
+/* Run steps in their order. A step that times out is noted and the run continues, so that later
  * steps show how serious it is. A step that is impossible ends the run unjudged. */
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
 {
@@ -141,6 +200,9 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             return OUTCOME_INTERRUPTED;
         }
 
+        if (steps == p->state.scenario->when) {
+            p->number = i + 1;
+        }
         if (!is_played(p, &steps[i])) {
             continue;
         }
@@ -152,17 +214,8 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
             continue;
         }
 
-        /* These steps wait for a cluster at rest. */
-        if (steps[i].step == SCENARIO_QUIET || steps[i].step == SCENARIO_SETTLED) {
-            scenario_workload_end(&p->state);
-        }
-
-        /* The client's last writes change the registry, so their time is not the step's. */
-        if (steps[i].step == SCENARIO_SETTLED && !scenario_file_is_random(p->state.scenario)) {
-            scenario_workload_await(&p->state);
-        }
-
-        p->state.tampers_next = i + 1 < n && scenario_is_tampering(&steps[i + 1]);
+        end_workload(p, &steps[i]);
+        look_ahead(p, &steps[i + 1], &steps[n]);
         int code = run_step(p, &steps[i]);
         if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
@@ -180,6 +233,14 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
         }
     }
     return OUTCOME_DONE;
+}
+
+static int run_phase(struct scenario_phases *p, const char *phase,
+                     const struct scenario_step *steps, uint32_t n)
+{
+    p->phase = phase;
+    p->number = 0;
+    return run_steps(p, steps, n);
 }
 
 /* Tell the user where the run will differ from the files. */
@@ -202,9 +263,9 @@ static int run_trial(struct scenario_phases *p, const struct scenario *s)
 {
     scenario_workload_lead_in(&p->state);
 
-    int code = run_steps(p, s->when, s->when_count);
+    int code = run_phase(p, "when", s->when, s->when_count);
     if (code == OUTCOME_DONE && !p->unjudged) {
-        code = run_steps(p, s->then, s->then_count);
+        code = run_phase(p, "then", s->then, s->then_count);
     }
 
     /* After an error some faults are still on, and would keep the keys from being deleted. */
@@ -223,19 +284,26 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     p->failed = json_array();
     p->state.trigger = trigger;
     p->state.scenario = s;
+    scenario_pace_init(&p->state);
+    if (p->state.pace.is_on) {
+        p->played = json_array();
+        p->state.requests = json_array();
+    }
     if (!p->quiet) {
         announce(&p->state);
     }
 
-    int code = run_steps(p, s->given, s->given_count);
+    int code = run_phase(p, "given", s->given, s->given_count);
     p->unjudged = json_array_size(p->failed) > 0;
 
     if (code == OUTCOME_DONE && !p->unjudged) {
         code = run_trial(p, s);
     }
     if (code == OUTCOME_DONE && !p->unjudged) {
-        code = run_steps(p, s->finally, s->finally_count);
+        code = run_phase(p, "finally", s->finally, s->finally_count);
     }
+
+    scenario_pace_end(&p->state);
     return code;
 }
 
@@ -250,6 +318,8 @@ int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *a
         }
     } while (now_us(p) < at_us);
 
+    p->phase = "actions";
+    p->number = 0;
     const int code = run_step(p, action);
     note_step(p, action, code);
     p->unjudged = p->unjudged || code != OUTCOME_DONE;
@@ -323,8 +393,9 @@ json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or
         json_object_set_new(steps, "put_off", put_off);
     }
 
-    if (st->unheard != NULL) {
-        json_object_set(steps, "unheard", st->unheard);
+    if (p->played != NULL) {
+        json_object_set(steps, "played", p->played);
+        json_object_set(steps, "requests", st->requests);
     }
     if (st->scenario->breaks_nothing) {
         json_object_set_new(steps, "breaks_nothing", json_true());
@@ -366,8 +437,10 @@ void scenario_phases_free(struct scenario_phases *p)
 {
     json_decref(p->failed);
     p->failed = NULL;
-    json_decref(p->state.unheard);
-    p->state.unheard = NULL;
+    json_decref(p->played);
+    p->played = NULL;
+    json_decref(p->state.requests);
+    p->state.requests = NULL;
     free(p->state.played);
     p->state.played = NULL;
     all_nodes_free(&p->expanded);

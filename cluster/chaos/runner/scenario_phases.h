@@ -14,6 +14,9 @@ struct scenario_phases {
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
     bool quiet;           /* print nothing about steps that succeed */
     json_t *failed;       /* failed steps, as checks of the verdict */
+    json_t *played;       /* in a cluster that has only Raft: each step, for the answer */
+    const char *phase;    /* of the current step */
+    uint32_t number;      /* of that step under `when`, from 1; 0 in another phase */
     bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */
     bool leftover; /* a fault from before the run was in place when it began */
 };

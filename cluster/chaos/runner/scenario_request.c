@@ -1,8 +1,9 @@
 #include "cluster/chaos/runner/scenario_request.h"
 
+#include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/slowdown.h"
-#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -25,29 +26,35 @@ int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
     return OUTCOME_DONE;
 }
 
-/* A node logs the requests that it gets. An exercise also tells those that went to a node that is
- * down or hangs, so they are kept with the steps. Returns whether the node is down. */
-static bool note_unheard(struct scenario_step_state *st, struct proc_id node,
+/* A node logs only the requests that it gets and serves. The answer of an exercise has a row for
+ * each step, so the steps keep their requests too. Returns whether the node is down. */
+static bool note_request(struct scenario_step_state *st, struct proc_id node,
                          const struct msg_op_command *c)
 {
     const struct topology *t = &st->cluster->topology;
-    const enum cluster_status_state state = st->cluster_status->procs[node.v - 1].state;
-    if (!raft_only(t) || state == CLUSTER_STATUS_UP) {
+    if (!st->pace.is_on) {
         return false;
     }
 
-    if (st->unheard == NULL) {
-        st->unheard = json_array();
-    }
-
+    const enum cluster_status_state state = st->cluster_status->procs[node.v - 1].state;
     const bool is_down = state == CLUSTER_STATUS_DOWN;
-    json_array_append_new(st->unheard,
-                          json_pack("{s:I, s:s, s:b, s:b, s:o, s:o, s:b}", "at_us",
+    json_array_append_new(st->requests,
+                          json_pack("{s:I, s:s, s:b, s:b, s:o, s:o, s:b, s:b}", "at_us",
                                     (json_int_t)st->ops->now_us(st->ops->context), "node",
                                     topology_name(t, node), "writes", c->verb == OP_VERB_FORWARD,
                                     "local", c->local, "number", json_text_of(c->number), "value",
-                                    json_text_of(c->to), "down", is_down));
+                                    json_text_of(c->to), "down", is_down, "runs",
+                                    state == CLUSTER_STATUS_UP));
     return is_down;
+}
+
+/* A spare refuses a request without logging it. */
+static void note_refusal(const struct scenario_step_state *st, enum reason reason)
+{
+    if (st->pace.is_on && reason == REASON_NOT_MEMBER) {
+        json_t *last = json_array_get(st->requests, json_array_size(st->requests) - 1);
+        json_object_set_new(last, "spare", json_true());
+    }
 }
 
 /* The answer in the words of the field `value`, or else "no answer". */
@@ -65,6 +72,7 @@ static const char *ask(struct scenario_step_state *st, const struct scenario_ste
     const struct operator_ask *asked = operator_ask_one(st->client, node, order, ms);
     const struct msg_op_done *done = &asked->answer.op_done;
     *ret_reason = asked->err == ERR_OK ? (enum reason)done->reason : REASON_TIMEOUT;
+    note_refusal(st, *ret_reason);
 
     if (asked->err != ERR_OK) {
         return "no answer";
@@ -110,12 +118,15 @@ static const char *number_of(const struct scenario_step_state *st, const struct 
     return scenario_write_number(t);
 }
 
-bool scenario_request_is_local(const struct scenario_step_state *st,
-                               const struct scenario_step *step)
+/* By the time of the answer, an exercise would have no message left to drop. A write without a value
+ * waits only while that costs nothing, because the timers are held. */
+static bool awaits_answer(const struct scenario_step_state *st, const struct scenario_step *step)
 {
-    const enum scenario_read kind =
-        step->read != SCENARIO_READ_NONE ? step->read : st->scenario->read;
-    return step->step == SCENARIO_READ && kind == SCENARIO_READ_LOCAL;
+    const enum scenario_effect next = scenario_pace_next_effect(st);
+    if (scenario_step_is_watched(st, step) || next == SCENARIO_EFFECT_MESSAGES) {
+        return false;
+    }
+    return step->value[0] != '\0' || (st->pace.timers_held && next != SCENARIO_EFFECT_TIME);
 }
 
 int scenario_request_write(struct scenario_step_state *st, const struct scenario_step *step,
@@ -132,16 +143,14 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
     }
     memcpy(st->written, c->number, sizeof st->written);
 
-    if (note_unheard(st, node, c)) {
+    if (note_request(st, node, c)) {
         snprintf(st->detail, sizeof st->detail, "%s is down",
                  topology_name(&st->cluster->topology, node));
         st->mark = SCENARIO_STEP_WARN;
         return OUTCOME_DONE;
     }
 
-    /* By the time of the answer, an exercise would have no message left to drop. */
-    const bool stays_in_flight = st->tampers_next && raft_only(&st->cluster->topology);
-    if (step->value[0] == '\0' || scenario_step_is_watched(st, step) || stays_in_flight) {
+    if (!awaits_answer(st, step)) {
         return scenario_request_send(st, node, &order);
     }
 
@@ -159,12 +168,12 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
 int scenario_request_read(struct scenario_step_state *st, const struct scenario_step *step,
                           struct proc_id node)
 {
-    const bool local = scenario_request_is_local(st, step);
+    const bool local = scenario_steps_is_local_read(st->scenario, step);
     struct msg order = {.kind = MSG_OP_COMMAND,
                         .op_command = {.verb = OP_VERB_READ, .local = local}};
     snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
 
-    const bool is_down = note_unheard(st, node, &order.op_command);
+    const bool is_down = note_request(st, node, &order.op_command);
     if (step->value[0] == '\0' && scenario_step_is_watched(st, step) && !is_down) {
         return scenario_request_send(st, node, &order);
     }

@@ -13,8 +13,5 @@ MUST_CHECK int scenario_request_read(struct scenario_step_state *st,
  * and returned as an error. */
 MUST_CHECK int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
                                      const struct msg *order);
-/* Whether the step is a local read. */
-bool scenario_request_is_local(const struct scenario_step_state *st,
-                               const struct scenario_step *step);
 
 #endif

@@ -29,13 +29,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SURVEY_MS  500
-#define STEP_MS    1  /* virtual time advances in such steps while a query waits for answers */
-#define DELAY_MIN  60 /* network delay, in microseconds */
-#define DELAY_MAX  300
-#define BEGIN_MS   1
-#define REDIAL_US  1000
-#define CONNECT_MS 5 /* by then, servers that start together are connected */
+#define SURVEY_MS       500
+#define STEP_MS         1  /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN       60 /* network delay, in microseconds */
+#define DELAY_MAX       300
+#define BEGIN_MS        1
+#define REDIAL_US       1000
+#define ONE_ANSWER_SEED 1
+#define CONNECT_MS      5 /* by then, servers that start together are connected */
 
 struct scenario_sim {
     const struct scenario_sim_options *options;
@@ -248,10 +249,11 @@ static int undo(void *context, const struct scenario_fault *f)
 
     sim_world_heal(s->world, &fault);
 
-    /* The next step of an exercise counts on this server, and the others may not dial it for as
-     * long as an election timeout. */
-    if (raft_only(&s->cluster.topology) && s->options->scenario->exact) {
-        sim_net_redial(sim_world_net(s->world), f->target, REDIAL_US);
+    /* The next step of an exercise counts on the healed links, which TCP may leave unused for
+     * longer than an election timeout. */
+    const struct scenario_pace *pace = &s->phases.state.pace;
+    if (pace->timers_held || (pace->is_on && s->options->scenario->exact)) {
+        sim_net_mend(sim_world_net(s->world), REDIAL_US);
     }
     return OUTCOME_DONE;
 }
@@ -508,7 +510,7 @@ static int play_steps(struct scenario_sim *s)
     if (!scenario->exact) {
         pass_ms(s, BEGIN_MS);
     }
-    if (scenario->given_count == 0 || scenario_is_exercise(scenario)) {
+    if (scenario->given_count == 0 || raft_only(&s->cluster.topology)) {
         pass_ms(s, CONNECT_MS);
     }
 
@@ -532,15 +534,27 @@ static int play_actions(struct scenario_sim *s)
     return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
 }
 
-/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
-static struct sim_raft_options raft_options(const struct scenario *s)
+/* Whether the seed draws only the election timeouts. An exercise then has the same history for every
+ * seed, until a timer expires. A file that measures something needs all of its chance. */
+static bool has_one_answer(const struct scenario_sim *sim)
 {
+    const struct scenario *s = sim->options->scenario;
+    return raft_only(&sim->cluster.topology) && s->lesson == 0 && s->faults_count == 0 &&
+           s->writes + s->reads == 0 && s->link_jitter[0] == '\0';
+}
+
+/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
+static struct sim_raft_options raft_options(const struct scenario_sim *sim)
+{
+    const struct scenario *s = sim->options->scenario;
     return (struct sim_raft_options){.trace_logs = s->raft_trace || !scenario_is_seed(s),
                                      .trace_messages = s->raft_trace,
                                      .latency = {max(scenario_entries_us(s->raft_latency), 0)},
                                      .batch = s->raft_batch,
                                      .counts_old_terms =
-                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
+                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
+                                     .timers_held = &sim->phases.state.pace.timers_held,
+                                     .timer_seed = has_one_answer(sim) ? sim->options->seed : 0};
 }
 
 /* A member without a log of its own is in the highest term too, or that term could be won again. */
@@ -592,7 +606,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
 
     s->world = sim_world_new(&(struct sim_world_config){
         .topology = &s->cluster.topology,
-        .seed = options->seed,
+        .seed = has_one_answer(s) ? ONE_ANSWER_SEED : options->seed,
         .keep = true,
         .start_together = options->scenario->start_together,
         .audit = why_unaudited(options->scenario) != NULL ? AUDIT_NONE : options->audit,
@@ -600,7 +614,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .lookups = scenario_lookups(options->scenario),
         .delay_min = {DELAY_MIN},
         .delay_max = {DELAY_MAX},
-        .raft = raft_options(options->scenario),
+        .raft = raft_options(s),
         .context = s,
         .answer = on_answer});
     preset_logs(s);

@@ -15,7 +15,6 @@
 #include "node/base/number.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
-#include "node/base/raft_only.h"
 #include "node/base/raft_timers.h"
 #include "node/base/rand.h"
 
@@ -770,7 +769,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     if (scenario_is_caption(step)) {
         return say(st, step);
     }
-    if (step->step == SCENARIO_SETTLED && raft_only(&st->cluster->topology)) {
+    if (step->step == SCENARIO_SETTLED && st->pace.is_on) {
         return scenario_pace_settle(st, until);
     }
     if (step->step == SCENARIO_LEAD) {

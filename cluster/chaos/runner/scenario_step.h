@@ -65,6 +65,23 @@ struct scenario_step_wait {
     int64_t starved_us;        /* for how much of it the command waited for a processor */
 };
 
+/* See scenario_pace.h. All zero: the steps follow one another at once. */
+struct scenario_pace {
+    bool is_on;       /* the cluster has only Raft */
+    bool may_hold;    /* and it is simulated, and no lesson */
+    bool timers_held; /* at this moment; the simulated replicas read it */
+    /* The step after the current one, and the first one that has an effect; NULL: none. */
+    const struct scenario_step *following, *next;
+    enum scenario_effect owed;     /* of the last step, if nobody has waited for it yet */
+    bool is_restless;              /* a ballot or a replication may be under way */
+    bool past_opening;             /* a step other than `time_out` was played */
+    struct proc_id subject;        /* the node that got the last order */
+    uint64_t deprived;             /* the nodes that still lose messages by a step `drop` */
+    int64_t delayed_until_us;      /* when the last delayed message arrives */
+    int64_t led_us;                /* when the current step last stopped waiting for a leader */
+    uint64_t goals[NODES_MAX + 1]; /* by leader: the entry that a wait is for; 0: its last */
+};
+
 /* The cluster that the steps act on, and the state that they share. */
 struct scenario_step_state {
     const struct scenario_step_ops *ops;
@@ -100,13 +117,9 @@ struct scenario_step_state {
     struct scenario_step_wait wait;
     struct scenario_forward forward;
     struct scenario_lesson lesson;
-    json_t *unheard; /* of an exercise: its requests to nodes that did not run; NULL: none */
-    /* For scenario_pace.h. */
-    struct scenario_step previous;
-    bool has_previous;
-    bool past_opening; /* a step other than `time_out` was played */
-    bool tampers_next; /* the next step acts on the messages that this one causes */
-    bool here;         /* the cluster is the user's, and may have had orders by hand */
+    json_t *requests; /* of the steps `write` and `read`, if they are paced; NULL: none */
+    struct scenario_pace pace;
+    bool here; /* the cluster is the user's, and may have had orders by hand */
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
     enum scenario_step_mark mark;

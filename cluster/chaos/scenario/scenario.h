@@ -68,112 +68,148 @@ enum scenario_field {
 #define SCENARIO_FIELDS_FORWARD  (SCENARIO_FIELD_NUMBER | SCENARIO_FIELD_VALUE)
 #define SCENARIO_FIELDS_QUESTION (SCENARIO_FIELD_CHOICES | SCENARIO_FIELD_ANSWER)
 
-/* X(NAME, word, required fields, optional fields, meaning) */
+/* What a step needs. */
+enum scenario_requires {
+    SCENARIO_REQUIRES_NOTHING,
+    SCENARIO_REQUIRES_LEADER, /* the election timers run until there is one */
+    SCENARIO_REQUIRES_TIME,   /* they run throughout */
+    /* A site has these, or it lacks them for good (scenario_steps_lack). */
+    SCENARIO_REQUIRES_PHONES,
+    SCENARIO_REQUIRES_AGENTS,
+    SCENARIO_REQUIRES_PG,
+    SCENARIO_REQUIRES_CALLS,
+    SCENARIO_REQUIRES_CALLERS
+};
+
+/* What ends a step (cluster/chaos/runner/scenario_pace.h). */
+enum scenario_effect {
+    SCENARIO_EFFECT_NONE,      /* it changes nothing in Raft, and takes no time */
+    SCENARIO_EFFECT_CONDITION, /* what it waits for holds */
+    SCENARIO_EFFECT_TIME,      /* its own time is over */
+    SCENARIO_EFFECT_FAULT,     /* the fault is in place */
+    SCENARIO_EFFECT_BALLOT,    /* the candidate has all answers that can come */
+    SCENARIO_EFFECT_ENTRY,     /* the entry is wherever it can get */
+    SCENARIO_EFFECT_ANSWER,    /* the client has its answer */
+    SCENARIO_EFFECT_MEMBERS,   /* the change of the members is committed */
+    SCENARIO_EFFECT_MESSAGES,  /* the messages that it left alone have arrived */
+    SCENARIO_EFFECT_LOGS       /* each leader's log is wherever it can get */
+};
+
+/* X(NAME, word, need, effect, required fields, optional fields, meaning) */
 #define SCENARIO_STEP_MAP(X)                                                                       \
-    X(HEALTHY, healthy, 0, 0, "wait until the cluster is healthy")                                 \
-    X(TRAFFIC, traffic, SCENARIO_FIELD_COUNT, 0,                                                   \
+    X(HEALTHY, healthy, LEADER, CONDITION, 0, 0, "wait until the cluster is healthy")              \
+    X(TRAFFIC, traffic, CALLS, CONDITION, SCENARIO_FIELD_COUNT, 0,                                 \
       "wait until `count` call legs are up, in a mix of states; at the time limit, one leg is "    \
       "enough to go on")                                                                           \
-    X(BREAK, break, 0, SCENARIO_FIELDS_BREAK,                                                      \
+    X(BREAK, break, NOTHING, FAULT, 0, SCENARIO_FIELDS_BREAK,                                      \
       "break `target`; omitted fields come from the scenario and its trigger")                     \
-    X(CUT, cut, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                                         \
+    X(CUT, cut, NOTHING, FAULT, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                         \
       "cut the network between two `sides`; `net`, `reject` and `one_way` work like the options "  \
       "of `rehome partition`")                                                                     \
-    X(FLAP, flap, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                                       \
+    X(FLAP, flap, TIME, LOGS, SCENARIO_FIELDS_FLAP, SCENARIO_FIELDS_CUT,                           \
       "cut and heal the network between two `sides` `count` times, at equal intervals over the "   \
       "time `within`")                                                                             \
-    X(FAULTS, faults, 0, 0,                                                                        \
+    X(FAULTS, faults, TIME, TIME, 0, 0,                                                            \
       "play the scenario's list of `faults`; a fault that has to wait longer than `within` is "    \
       "skipped")                                                                                   \
-    X(REHOMED, rehomed, 0, 0,                                                                      \
+    X(REHOMED, rehomed, NOTHING, CONDITION, 0, 0,                                                  \
       "wait until the idle simulated devices are at the first running node of their group")        \
-    X(PG_MOVED, pg_moved, 0, 0,                                                                    \
+    X(PG_MOVED, pg_moved, PG, CONDITION, 0, 0,                                                     \
       "wait until the other PG side has taken over all monitors from the side that was active "    \
       "before the fault")                                                                          \
-    X(PG_BACK, pg_back, 0, 0, "wait until either side of the pair is active with all monitors")    \
-    X(PG_DUE, pg_due, 0, 0,                                                                        \
+    X(PG_BACK, pg_back, PG, CONDITION, 0, 0,                                                       \
+      "wait until either side of the pair is active with all monitors")                            \
+    X(PG_DUE, pg_due, PG, CONDITION, 0, 0,                                                         \
       "like `pg_moved` if the fault hit the active side or its CTI Manager's node, otherwise "     \
       "like `pg_back`; skipped if it hit both sides")                                              \
-    X(PG_NONE, pg_none, 0, 0, "wait until no PG side is active")                                   \
-    X(PAIRED, paired, 0, 0,                                                                        \
+    X(PG_NONE, pg_none, NOTHING, CONDITION, 0, 0, "wait until no PG side is active")               \
+    X(PAIRED, paired, NOTHING, CONDITION, 0, 0,                                                    \
       "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
-    X(REST, rest, SCENARIO_FIELD_COUNT, 0,                                                         \
+    X(REST, rest, AGENTS, CONDITION, SCENARIO_FIELD_COUNT, 0,                                      \
       "make `count` simulated agents not ready, at most 64; an agent in a call finishes that "     \
       "call first")                                                                                \
-    X(LOOK_ON, look_on, 0, SCENARIO_FIELD_BY,                                                      \
+    X(LOOK_ON, look_on, TIME, TIME, 0, SCENARIO_FIELD_BY,                                          \
       "wait for the time `within`, plus a random time of up to `by`")                              \
-    X(ROUTED, routed, 0, 0,                                                                        \
+    X(ROUTED, routed, CALLERS, CONDITION, 0, 0,                                                    \
       "wait for one more routed call, unless each PG side or its CTI Manager is broken")           \
-    X(PRESERVED_OVER, preserved_over, 0, 0, "wait until no call of a fleet is preserved any more") \
-    X(QUORUM, quorum, 0, 0, "wait until there is a leader, and every living member has a lease")   \
-    X(NO_QUORUM, no_quorum, 0, 0, "wait until there is no leader, and no node has a lease")        \
-    X(ACCEPTED, accepted, SCENARIO_FIELD_WRITE, 0,                                                 \
+    X(PRESERVED_OVER, preserved_over, NOTHING, CONDITION, 0, 0,                                    \
+      "wait until no call of a fleet is preserved any more")                                       \
+    X(QUORUM, quorum, LEADER, CONDITION, 0, 0,                                                     \
+      "wait until there is a leader, and every living member has a lease")                         \
+    X(NO_QUORUM, no_quorum, TIME, CONDITION, 0, 0,                                                 \
+      "wait until there is no leader, and no node has a lease")                                    \
+    X(ACCEPTED, accepted, LEADER, CONDITION, SCENARIO_FIELD_WRITE, 0,                              \
       "wait until a `write` succeeds: `config` at the publisher, or `forward` at every running "   \
       "member")                                                                                    \
-    X(REFUSED, refused, SCENARIO_FIELD_WRITE, 0,                                                   \
+    X(REFUSED, refused, TIME, CONDITION, SCENARIO_FIELD_WRITE, 0,                                  \
       "wait until every living member refuses a `write` of config or forward")                     \
-    X(LEAD, lead, SCENARIO_FIELD_TARGET, 0, "let `target` lead the registry")                      \
-    X(ENTRIES, entries, SCENARIO_FIELD_COUNT, 0,                                                   \
+    X(LEAD, lead, LEADER, LOGS, SCENARIO_FIELD_TARGET, 0, "let `target` lead the registry")        \
+    X(ENTRIES, entries, LEADER, CONDITION, SCENARIO_FIELD_COUNT, 0,                                \
       "write until the log of Raft is `count` entries longer")                                     \
-    X(SNAPSHOT, snapshot, 0, SCENARIO_FIELD_TARGET,                                                \
+    X(SNAPSHOT, snapshot, LEADER, LOGS, 0, SCENARIO_FIELD_TARGET,                                  \
       "let every member with a lease take a snapshot; with `target`, tell that node, and go on")   \
-    X(RESTART, restart, 0, 0,                                                                      \
+    X(RESTART, restart, NOTHING, LOGS, 0, 0,                                                       \
       "break and heal every node, PG side and controller side in turn, and wait for the cluster "  \
-      "to recover after each")                                                                     \
-    X(HEAL, heal, 0, SCENARIO_FIELDS_HEAL,                                                         \
+      "to recover after each, as far as the site has PGs and callers")                             \
+    X(HEAL, heal, NOTHING, LOGS, 0, SCENARIO_FIELDS_HEAL,                                          \
       "undo all faults of this scenario, or only those that match the given `target`, `how` or "   \
       "`sides`")                                                                                   \
-    X(PHONES_HOME, phones_home, 0, 0,                                                              \
+    X(PHONES_HOME, phones_home, NOTHING, CONDITION, 0, 0,                                          \
       "wait until every simulated phone is at the first running node of its group; at the time "   \
       "limit, phones in a call are excused")                                                       \
-    X(HOME, home, 0, 0,                                                                            \
+    X(HOME, home, NOTHING, CONDITION, 0, 0,                                                        \
       "wait until every simulated device is at the first running node of its group")               \
-    X(TRAFFIC_OFF, traffic_off, 0, 0, "let no new simulated call begin")                           \
-    X(QUIET, quiet, 0, 0,                                                                          \
+    X(TRAFFIC_OFF, traffic_off, NOTHING, NONE, 0, 0, "let no new simulated call begin")            \
+    X(QUIET, quiet, NOTHING, CONDITION, 0, 0,                                                      \
       "wait until all simulated calls and wrap-ups are over and all records have reached the "     \
       "controller; if SIP phones or your own CTI client are in use, reaching the time limit is "   \
       "no failure")                                                                                \
-    X(SETTLED, settled, 0, 0,                                                                      \
+    X(SETTLED, settled, LEADER, CONDITION, 0, 0,                                                   \
       "wait until all members hold the same state; if SIP phones or your own CTI client are in "   \
       "use, reaching the time limit is no failure")                                                \
-    X(TIME_OUT, time_out, SCENARIO_FIELD_TARGET, 0, "make the election timer of `target` expire")  \
-    X(WRITE, write, SCENARIO_FIELD_TARGET, SCENARIO_FIELDS_FORWARD,                                \
+    X(TIME_OUT, time_out, NOTHING, BALLOT, SCENARIO_FIELD_TARGET, 0,                               \
+      "make the election timer of `target` expire")                                                \
+    X(WRITE, write, LEADER, ENTRY, SCENARIO_FIELD_TARGET, SCENARIO_FIELDS_FORWARD,                 \
       "ask `target` to forward `number` to `value`, or else one of the last phones; that makes "   \
       "one entry")                                                                                 \
-    X(READ, read, SCENARIO_FIELD_TARGET, SCENARIO_FIELDS_FORWARD | SCENARIO_FIELD_READ,            \
+    X(READ, read, LEADER, ANSWER, SCENARIO_FIELD_TARGET,                                           \
+      SCENARIO_FIELDS_FORWARD | SCENARIO_FIELD_READ,                                               \
       "ask `target` for the forward of `number`, by a local or linearizable `read`; with "         \
       "`value`, the answer must be that")                                                          \
-    X(REGISTER, register, 0, 0,                                                                    \
+    X(REGISTER, register, PHONES, NONE, 0, 0,                                                      \
       "make the first idle phone of a fleet, among the site's first 64, register again")           \
-    X(ADD, add, SCENARIO_FIELD_TARGET, 0, "make the spare `target` a member")                      \
-    X(REMOVE, remove, SCENARIO_FIELD_TARGET, 0, "make the member `target` a spare")                \
-    X(RECOVER, recover, SCENARIO_FIELD_TARGET, 0,                                                  \
+    X(ADD, add, LEADER, MEMBERS, SCENARIO_FIELD_TARGET, 0,                                         \
+      "make the spare `target` a member, and wait until that is committed")                        \
+    X(REMOVE, remove, LEADER, MEMBERS, SCENARIO_FIELD_TARGET, 0,                                   \
+      "make the member `target` a spare, and wait until that is committed")                        \
+    X(RECOVER, recover, NOTHING, LOGS, SCENARIO_FIELD_TARGET, 0,                                   \
       "rebuild the cluster from the survivor `target`; a hung or unplugged node is not reached "   \
       "(simulation only)")                                                                         \
-    X(PROMOTE, promote, SCENARIO_FIELD_TARGET, 0, "make the standby `target` a voter")             \
-    X(DROP, drop, 0, SCENARIO_FIELDS_MESSAGES,                                                     \
+    X(PROMOTE, promote, LEADER, MEMBERS, SCENARIO_FIELD_TARGET, 0,                                 \
+      "make the standby `target` a voter, and wait until that is committed")                       \
+    X(DROP, drop, NOTHING, MESSAGES, 0, SCENARIO_FIELDS_MESSAGES,                                  \
       "drop the Raft message with the number `message`, or all that are in flight from the first " \
       "of two `sides` to the second (simulation only)")                                            \
-    X(DELAY, delay, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                                   \
+    X(DELAY, delay, NOTHING, MESSAGES, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                \
       "like `drop`, but the messages arrive late, after the time `by`")                            \
-    X(DUPLICATE, duplicate, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                           \
+    X(DUPLICATE, duplicate, NOTHING, MESSAGES, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,        \
       "like `drop`, but the messages arrive twice, the time `by` apart")                           \
-    X(UNTIL, until, 0, 0,                                                                          \
+    X(UNTIL, until, TIME, TIME, 0, 0,                                                              \
       "wait until a sentence of the Raft view, not about a fault, contains `text` (simulation "    \
       "only)")                                                                                     \
-    X(SAY, say, 0, SCENARIO_FIELD_SHOW,                                                            \
+    X(SAY, say, NOTHING, NONE, 0, SCENARIO_FIELD_SHOW,                                             \
       "pause the page, and show `text` as a step of a lesson; a terminal prints it")               \
-    X(ASK, ask, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                                     \
+    X(ASK, ask, NOTHING, NONE, SCENARIO_FIELDS_QUESTION, SCENARIO_FIELD_SHOW,                      \
       "like `say`, but ask a question; `choices` lists the possible answers, and `answer` is the " \
       "right one")                                                                                 \
-    X(CHOOSE, choose, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                                 \
+    X(CHOOSE, choose, NOTHING, NONE, SCENARIO_FIELD_CHOICES, SCENARIO_FIELD_SHOW,                  \
       "like `say`, but the reader of the course picks one of the `choices`, and sees the steps "   \
       "of that `branch`")                                                                          \
-    X(CLAIM, claim, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                                 \
+    X(CLAIM, claim, NOTHING, NONE, SCENARIO_FIELD_EVIDENCE, SCENARIO_FIELD_FAILS,                  \
       "end a lesson with `text`; the simulation checks it against the sentences in `evidence`")    \
-    X(END, end, 0, 0, "end the run at this time; must be the last action")
+    X(END, end, NOTHING, NONE, 0, 0, "end the run at this time; must be the last action")
 
-#define SCENARIO_ENUM(name, word, must, may, meaning) SCENARIO_##name,
+#define SCENARIO_ENUM(name, ...) SCENARIO_##name,
 enum scenario_step_kind { SCENARIO_STEP_MAP(SCENARIO_ENUM) SCENARIO_STEPS };
 #undef SCENARIO_ENUM
 
@@ -228,7 +264,7 @@ static inline bool scenario_is_tampering(const struct scenario_step *step)
     return step->step >= SCENARIO_DROP && step->step <= SCENARIO_DUPLICATE;
 }
 
-/* Whether a step gives an order without waiting for the effect. Only these can be `actions`. */
+/* Whether a step begins with an order. Only these can be `actions`, which wait for no effect. */
 static inline bool scenario_is_action(const struct scenario_step *step)
 {
     const enum scenario_step_kind kind = step->step;

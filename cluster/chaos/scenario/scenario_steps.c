@@ -2,6 +2,8 @@
 
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/target.h"
+#include "cluster/terminal/text.h"
+#include "node/base/design.h"
 #include "node/base/number.h"
 
 #include <string.h>
@@ -9,7 +11,7 @@
 #define MAYBE    CYAML_FLAG_OPTIONAL
 #define COUNT(a) ((uint32_t)(sizeof(a) / sizeof(a)[0]))
 
-#define STEP_WORD(name, word, must, may, meaning) {#word, SCENARIO_##name},
+#define STEP_WORD(name, word, ...) {#word, SCENARIO_##name},
 static const cyaml_strval_t step_words[] = {SCENARIO_STEP_MAP(STEP_WORD)};
 #undef STEP_WORD
 static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
@@ -85,12 +87,80 @@ static const struct {
               {SCENARIO_FIELD_VALUE, "value"},
               {SCENARIO_FIELD_READ, "read"}};
 
-#define STEP_MUST(name, word, must, may, meaning) must,
-#define STEP_MAY(name, word, must, may, meaning)  (must) | (may),
-static const int musts[] = {SCENARIO_STEP_MAP(STEP_MUST)};
-static const int mays[] = {SCENARIO_STEP_MAP(STEP_MAY)};
-#undef STEP_MUST
-#undef STEP_MAY
+#define STEP_ROW(name, word, need, effect, must, may, meaning) \
+    {SCENARIO_REQUIRES_##need, SCENARIO_EFFECT_##effect, must, (must) | (may)},
+static const struct {
+    enum scenario_requires need;
+    enum scenario_effect effect;
+    int must, may;
+} rows[] = {SCENARIO_STEP_MAP(STEP_ROW)};
+#undef STEP_ROW
+
+bool scenario_steps_is_local_read(const struct scenario *s, const struct scenario_step *step)
+{
+    const enum scenario_read kind = step->read != SCENARIO_READ_NONE ? step->read : s->read;
+    return step->step == SCENARIO_READ && kind == SCENARIO_READ_LOCAL;
+}
+
+enum scenario_requires scenario_steps_need(const struct scenario *s,
+                                           const struct scenario_step *step)
+{
+    const bool of_one_node = scenario_steps_is_local_read(s, step) ||
+                             (step->step == SCENARIO_SNAPSHOT && step->target[0] != '\0');
+    return of_one_node ? SCENARIO_REQUIRES_NOTHING : rows[step->step].need;
+}
+
+enum scenario_effect scenario_steps_effect(const struct scenario *s,
+                                           const struct scenario_step *step)
+{
+    return scenario_steps_is_local_read(s, step) ? SCENARIO_EFFECT_NONE : rows[step->step].effect;
+}
+
+const char *scenario_steps_lack(const struct scenario_step *step, const struct topology *t)
+{
+    const bool has_callers = t->traffic.agent_calls_mps > 0 && design_routes(t);
+    switch (rows[step->step].need) {
+    case SCENARIO_REQUIRES_NOTHING:
+    case SCENARIO_REQUIRES_LEADER:
+    case SCENARIO_REQUIRES_TIME:
+        return NULL;
+    case SCENARIO_REQUIRES_PHONES:
+        return t->phones_n > 0 ? NULL : "the site has no phones";
+    case SCENARIO_REQUIRES_AGENTS:
+        return topology_agents_total(t) > 0 ? NULL : "the site has no agents";
+    case SCENARIO_REQUIRES_PG:
+        return design_kind(t, PROC_PG) != 0 ? NULL : "the site has no PG";
+    case SCENARIO_REQUIRES_CALLS:
+        return has_callers || t->traffic.phone_calls_mps > 0 ? NULL : "the site makes no calls";
+    case SCENARIO_REQUIRES_CALLERS:
+        return has_callers ? NULL : "no caller dials an agent on this site";
+    }
+    UNREACHABLE("every need is listed");
+}
+
+static void add_field(char *line, const char *key, const char *value)
+{
+    if (value[0] != '\0') {
+        text_add(line, SCENARIO_STEPS_LINE_LEN, ", %s: %s", key, value);
+    }
+}
+
+const char *scenario_steps_line(const struct scenario_step *step, char ret[SCENARIO_STEPS_LINE_LEN])
+{
+    const bool has_whom = step->target[0] != '\0' || step->sides[0] != '\0';
+    ret[0] = '\0';
+    text_add(ret, SCENARIO_STEPS_LINE_LEN, "%s%s%s%s", scenario_steps_word(step),
+             has_whom ? " " : "", step->target, step->sides);
+
+    add_field(ret, "how", step->how != FAULT_NONE ? fault_word(step->how) : "");
+    add_field(ret, "one_way", step->one_way ? "true" : "");
+    add_field(ret, "by", step->by);
+    add_field(ret, "within", step->step == SCENARIO_LOOK_ON ? step->within : "");
+    if (scenario_steps_has_count(step)) {
+        text_add(ret, SCENARIO_STEPS_LINE_LEN, ", count: %u", step->count);
+    }
+    return ret;
+}
 
 const char *scenario_steps_word(const struct scenario_step *step)
 {
@@ -104,7 +174,7 @@ const char *scenario_steps_text(const struct scenario_step *step)
 
 bool scenario_steps_has_count(const struct scenario_step *step)
 {
-    return (musts[step->step] & SCENARIO_FIELD_COUNT) != 0;
+    return (rows[step->step].must & SCENARIO_FIELD_COUNT) != 0;
 }
 
 bool scenario_steps_names_role(const struct scenario_step *step)
@@ -196,8 +266,8 @@ static void judge_fields(const struct place *p)
     const struct scenario_step *step = p->step;
     const char *word = scenario_steps_word(step);
     for (size_t k = 0; k < COUNT(fields); k++) {
-        judge_key(p, fields[k].key, (mays[step->step] & (int)fields[k].bit) != 0,
-                  (musts[step->step] & (int)fields[k].bit) != 0);
+        judge_key(p, fields[k].key, (rows[step->step].may & (int)fields[k].bit) != 0,
+                  (rows[step->step].must & (int)fields[k].bit) != 0);
     }
 
     judge_duration(p, "within", step->within);

@@ -57,8 +57,7 @@ static void forget_before(struct raft_logs_terms *log, int64_t index)
     log->first = max(log->first, index);
 }
 
-/* Make the log end with this entry. The entries that were skipped have its term. */
-static void append(struct raft_logs_terms *log, int64_t index, int64_t term)
+void raft_logs_append(struct raft_logs_terms *log, int64_t index, int64_t term)
 {
     truncate_from(log, index);
     if (log->runs_n > 0 && log->runs[log->runs_n - 1].term == term) {
@@ -74,7 +73,7 @@ static void append(struct raft_logs_terms *log, int64_t index, int64_t term)
 
 /* -- All logs. -- */
 
-static int64_t first_conflict(const struct raft_logs_terms *a, const struct raft_logs_terms *b)
+int64_t raft_logs_conflict(const struct raft_logs_terms *a, const struct raft_logs_terms *b)
 {
     for (int64_t index = max(a->first, b->first);;) {
         const struct raft_logs_run *x = run_at(a, index);
@@ -107,7 +106,7 @@ struct raft_logs_difference raft_logs_compare(const struct raft_logs *l,
         longest = max(longest, raft_logs_last(&l->nodes[a].log));
         for (uint16_t b = 1; b < a; b++) {
             if (takes_part(l, site, b)) {
-                conflict = min(conflict, first_conflict(&l->nodes[a].log, &l->nodes[b].log));
+                conflict = min(conflict, raft_logs_conflict(&l->nodes[a].log, &l->nodes[b].log));
             }
         }
     }
@@ -176,7 +175,7 @@ static void take_entry(struct raft_logs *l, const struct site_state *site, const
         if (!node->known) {
             node->log.first = index; /* the recording begins in the middle of the log */
         }
-        append(&node->log, index, event_raft_entry_term(e));
+        raft_logs_append(&node->log, index, event_raft_entry_term(e));
         note_content(l, site, e);
     }
     node->known = true;

@@ -50,6 +50,10 @@ void raft_logs_take(struct raft_logs *l, const struct site_state *site, const st
 int64_t raft_logs_last(const struct raft_logs_terms *log);
 /* 0: the log has no such entry, or its term is unknown. */
 int64_t raft_logs_term(const struct raft_logs_terms *log, int64_t index);
+/* Make the log end with this entry. The entries that were skipped have its term. */
+void raft_logs_append(struct raft_logs_terms *log, int64_t index, int64_t term);
+/* The first index at which two logs have entries of different terms; INT64_MAX: there is none. */
+int64_t raft_logs_conflict(const struct raft_logs_terms *a, const struct raft_logs_terms *b);
 struct raft_logs_difference raft_logs_compare(const struct raft_logs *l,
                                               const struct site_state *site);
 

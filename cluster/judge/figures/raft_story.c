@@ -1,6 +1,7 @@
 #include "cluster/judge/figures/raft_story.h"
 
 #include "node/base/event_values.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
@@ -27,43 +28,72 @@ static struct raft_story_election *find(struct raft_story *s, struct proc_id can
     return NULL;
 }
 
-/* NULL if the table is full. */
-static struct raft_story_election *find_or_add(struct raft_story *s, struct proc_id candidate,
-                                               int64_t term, bool pre_vote)
+static void end_attempts(struct raft_story *s, struct proc_id candidate, enum raft_story_end end)
 {
-    struct raft_story_election *one = find(s, candidate, term, pre_vote);
-    if (one != NULL) {
-        return one;
+    for (uint32_t i = s->elections_n; i-- > 0;) {
+        struct raft_story_election *one = &s->elections[i];
+        if (proc_id_eq(one->candidate, candidate)) {
+            one->end = one->end == RAFT_STORY_STANDS ? end : one->end;
+            return; /* this one has ended those before it */
+        }
     }
+}
+
+/* NULL if the table is full. */
+static struct raft_story_election *add(struct raft_story *s, struct raft_story_election election)
+{
+    end_attempts(s, election.candidate, RAFT_STORY_STOOD_AGAIN);
     if (s->elections_n == RAFT_STORY_ELECTIONS_MAX) {
         s->is_cut = true;
         return NULL;
     }
 
-    one = &s->elections[s->elections_n++];
-    *one = (struct raft_story_election){.term = term, .candidate = candidate, .pre_vote = pre_vote};
-    return one;
+    election.ordered = election.ordered || proc_set_has(s->ordered, election.candidate);
+    s->ordered &= ~proc_set_of(election.candidate);
+    s->elections[s->elections_n] = election;
+    return &s->elections[s->elections_n++];
+}
+
+static struct raft_story_election *find_or_add(struct raft_story *s, const struct event *e,
+                                               struct proc_id candidate, int64_t term,
+                                               bool pre_vote)
+{
+    struct raft_story_election *one = find(s, candidate, term, pre_vote);
+    if (one != NULL) {
+        return one;
+    }
+    return add(s,
+               (struct raft_story_election){
+                   .term = term, .at_us = e->at.us, .candidate = candidate, .pre_vote = pre_vote});
 }
 
 static void take_ask(struct raft_story *s, const struct event *e)
 {
-    const int64_t term = event_raft_ask_term(e);
-    struct raft_story_election *one = find_or_add(s, e->proc, term, is_pre_vote(e));
-    if (one != NULL) {
-        one->asked |= proc_set_of(e->peer);
-    }
+    struct raft_story_election next = {.term = event_raft_ask_term(e),
+                                       .at_us = e->at.us,
+                                       .candidate = e->proc,
+                                       .pre_vote = is_pre_vote(e)};
+    struct raft_story_election *one = find(s, e->proc, next.term, next.pre_vote);
+    struct raft_story_election *trial = find(s, e->proc, next.term, true);
 
     /* A candidate asks for votes once it has won the pre-vote. */
-    struct raft_story_election *trial = find(s, e->proc, term, true);
-    if (trial != NULL && !is_pre_vote(e)) {
+    if (trial != NULL && !next.pre_vote) {
         trial->won = true;
+        next.ordered = trial->ordered;
+    }
+
+    if (one == NULL || (next.pre_vote && proc_set_has(s->ordered, e->proc))) {
+        one = add(s, next);
+    }
+    if (one != NULL) {
+        one->asked |= proc_set_of(e->peer);
     }
 }
 
 static void take_vote(struct raft_story *s, const struct event *e)
 {
     struct raft_story_election *one =
-        find_or_add(s, e->peer, event_raft_vote_term(e), is_pre_vote(e));
+        find_or_add(s, e, e->peer, event_raft_vote_term(e), is_pre_vote(e));
     if (one == NULL || event_raft_vote_ballot(e) >= BALLOT_COUNT) {
         return;
     }
@@ -79,7 +109,7 @@ static void take_vote(struct raft_story *s, const struct event *e)
 /* A sole voter leads without asking. */
 static void take_leader(struct raft_story *s, const struct event *e)
 {
-    struct raft_story_election *one = find_or_add(s, e->proc, event_raft_state_term(e), false);
+    struct raft_story_election *one = find_or_add(s, e, e->proc, event_raft_state_term(e), false);
     if (one != NULL) {
         one->won = true;
     }
@@ -94,6 +124,20 @@ uint64_t raft_story_votes(const struct raft_story_election *election)
         }
     }
     return votes;
+}
+
+uint32_t raft_story_voters(const struct raft_story_election *election)
+{
+    return members_count(election->asked | election->answered | proc_set_of(election->candidate));
+}
+
+bool raft_story_is_open(const struct raft_story_election *election, const struct topology *t,
+                        int64_t end_us)
+{
+    const uint32_t refusals = members_count(election->answered & ~raft_story_votes(election));
+    return !election->won && election->end == RAFT_STORY_STANDS &&
+           2 * refusals < raft_story_voters(election) &&
+           end_us - election->at_us < t->timers.raft_election.us + t->timers.raft_spread.us;
 }
 
 /* -- Logs. -- */
@@ -116,16 +160,59 @@ static void note_overwritten(struct raft_story *s, struct raft_story_overwritten
     o->indexes[place] = index;
 }
 
+static void note_loss(struct raft_story *s, struct raft_story_loss loss)
+{
+    for (int64_t i = 0; i <= loss.last - loss.first && i <= RAFT_STORY_OVERWRITTEN_MAX; i++) {
+        note_overwritten(s, &s->overwritten[loss.node.v], loss.first + i);
+    }
+
+    if (s->losses_n == RAFT_STORY_LOSSES_MAX) {
+        s->is_cut = true;
+    } else {
+        s->losses[s->losses_n++] = loss;
+    }
+}
+
 static void take_truncation(struct raft_story *s, const struct event *e)
 {
     const int64_t first = event_raft_truncated_index(e);
     const int64_t n = event_raft_truncated_entries(e);
-    if (first <= 0 || first > INT64_MAX / 2) {
+    if (first <= 0 || first > INT64_MAX / 2 || n <= 0 || n > INT64_MAX / 2) {
         return; /* the file is damaged */
     }
 
-    for (int64_t i = 0; i < n && i <= RAFT_STORY_OVERWRITTEN_MAX; i++) {
-        note_overwritten(s, &s->overwritten[e->proc.v], first + i);
+    note_loss(s, (struct raft_story_loss){e->at.us, first, first + n - 1, e->proc, false});
+}
+
+/* The log begins anew after a snapshot, which holds only committed entries. If the old log differs
+ * from those, the snapshot is a leader's, and the rest of the old log is lost. */
+static void take_new_log(struct raft_story *s, const struct event *e)
+{
+    const struct raft_logs_terms *old = &s->logs.nodes[e->proc.v].log;
+    const int64_t first = raft_logs_conflict(old, &s->committed);
+    if (first <= event_raft_entry_index(e)) {
+        note_loss(s, (struct raft_story_loss){e->at.us, first, raft_logs_last(old), e->proc, true});
+    }
+}
+
+static void take_commit(struct raft_story *s, const struct event *e)
+{
+    const struct raft_logs_terms *log = &s->logs.nodes[e->proc.v].log;
+    for (const struct raft_logs_run *run = log->runs; run < log->runs + log->runs_n; run++) {
+        const int64_t last = min(run->last, event_raft_log_committed(e));
+        const int64_t known = raft_logs_last(&s->committed);
+        if (last > known && last >= log->first && log->first <= max(known, 0) + 1) {
+            raft_logs_append(&s->committed, last, run->term);
+        }
+    }
+}
+
+static void take_state(struct raft_story *s, const struct event *e)
+{
+    if (event_raft_state_state(e) == RAFT_STATE_LEADER) {
+        take_leader(s, e);
+    } else if (event_raft_state_state(e) == RAFT_STATE_FOLLOWER) {
+        end_attempts(s, e->proc, RAFT_STORY_FOLLOWED);
     }
 }
 
@@ -135,15 +222,25 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
         return;
     }
 
+    if (e->kind == EVENT_RAFT_ENTRY && event_raft_entry_term(e) == 0) {
+        take_new_log(s, e);
+    }
     raft_logs_take(&s->logs, site, e);
-    if (e->kind == EVENT_RAFT_ASK) {
+
+    if (e->kind == EVENT_RAFT_TIMEOUT) {
+        s->ordered |= proc_set_of(e->proc);
+    } else if (e->kind == EVENT_RAFT_ASK) {
         take_ask(s, e);
     } else if (e->kind == EVENT_RAFT_VOTE) {
         take_vote(s, e);
-    } else if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_LEADER) {
-        take_leader(s, e);
+    } else if (e->kind == EVENT_RAFT_STATE) {
+        take_state(s, e);
     } else if (e->kind == EVENT_RAFT_TRUNCATED) {
         take_truncation(s, e);
+    } else if (e->kind == EVENT_RAFT_LOG) {
+        take_commit(s, e);
+    } else if (e->kind == EVENT_FAULT && !site->procs[e->proc.v].life.runs) {
+        end_attempts(s, e->proc, RAFT_STORY_DIED);
     }
 }
 
@@ -175,38 +272,27 @@ static bool asks_the_same(const struct request *a, const struct request *b)
            (a->kind != REQUEST_WRITE || strcmp(a->value, b->value) == 0);
 }
 
-/* A node that hung gets its requests when it wakes up, in their order. Each that it has logged
- * stands for only one of them. */
-static bool match_heard_later(struct raft_story *s, const struct request *r)
+/* Give the step the first logged request that is like its own, not older, and not taken. */
+static void match(struct raft_story *s, struct request *own, bool *taken)
 {
-    if (r->node.v > NODES_MAX) {
-        return false;
-    }
-
-    uint64_t *next = &s->unmatched_nth[r->node.v];
-    for (const struct request *other = s->requests; other < s->requests + s->requests_n; other++) {
-        if (!other->by_hand || other->asked_us < r->asked_us || other->nth < *next ||
-            !proc_id_eq(other->node, r->node)) {
-            continue;
+    for (uint32_t i = 0; i < s->requests_n; i++) {
+        const struct request *logged = &s->requests[i];
+        if (!taken[i] && proc_id_eq(logged->node, own->node) && logged->asked_us >= own->asked_us &&
+            asks_the_same(logged, own)) {
+            const int64_t asked_us = own->asked_us;
+            taken[i] = true;
+            *own = *logged;
+            own->asked_us = asked_us;
+            return;
         }
-        if (!asks_the_same(other, r)) {
-            return false;
-        }
-
-        *next = other->nth + 1;
-        return true;
     }
-    return false;
 }
 
-bool raft_story_add_unheard(struct raft_story *s, const struct request *r)
+static void insert_request(struct raft_story *s, const struct request *r)
 {
-    if (r->answered_us == REQUEST_NEVER && match_heard_later(s, r)) {
-        return false;
-    }
     if (s->requests_n == RAFT_STORY_REQUESTS_MAX) {
         s->is_cut = true;
-        return false;
+        return;
     }
 
     uint32_t place = s->requests_n++;
@@ -214,5 +300,31 @@ bool raft_story_add_unheard(struct raft_story *s, const struct request *r)
         s->requests[place] = s->requests[place - 1];
     }
     s->requests[place] = *r;
-    return true;
+}
+
+/* A node that hung gets its requests when it wakes up, or never. So the steps that found their node
+ * running choose first: a lost read must not take the answer to a later one. */
+void raft_story_match(struct raft_story *s, struct raft_story_asked *asked, uint32_t n,
+                      bool keeps_others)
+{
+    bool taken[RAFT_STORY_REQUESTS_MAX] = {false};
+    for (int ran = 1; ran >= 0; ran--) {
+        for (struct raft_story_asked *a = asked; a < asked + n; a++) {
+            if (a->node_ran == (ran == 1) && a->request.answered_us == REQUEST_NEVER) {
+                match(s, &a->request, taken);
+            }
+        }
+    }
+
+    uint32_t others = 0;
+    for (uint32_t i = 0; i < s->requests_n && keeps_others; i++) {
+        if (!taken[i]) {
+            s->requests[others++] = s->requests[i];
+        }
+    }
+
+    s->requests_n = others;
+    for (uint32_t i = 0; i < n; i++) {
+        insert_request(s, &asked[i].request);
+    }
 }

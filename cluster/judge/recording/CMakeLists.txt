@@ -26,6 +26,7 @@ rehome_library(recording
         run_programs.c
         promises.c
         raft_json.c
+        raft_steps.c
         recording.c
         row_times.c
         run_clock.c

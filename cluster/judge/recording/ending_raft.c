@@ -2,6 +2,7 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/raft_json.h"
+#include "cluster/judge/recording/raft_steps.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
@@ -10,6 +11,19 @@
 #include <string.h>
 
 #define SPELT_OUT_MAX 12 /* entries of one term in a row; more are counted */
+
+/* A stretch of the run, and the rows that tell it. */
+struct telling {
+    const struct run_figures *f;
+    const json_t *steps;
+    int64_t from_us, until_us;
+    json_t *rows;
+};
+
+static bool is_within(const struct telling *telling, int64_t at_us)
+{
+    return at_us >= telling->from_us && at_us < telling->until_us;
+}
 
 /* Takes both references. */
 static void add_row(json_t *rows, json_t *label, json_t *text)
@@ -47,15 +61,10 @@ static void add_names(json_t *text, const struct topology *t, uint64_t nodes)
 
 /* -- Elections. -- */
 
-static uint32_t count_voters(const struct raft_story_election *e)
-{
-    return members_count(e->asked | e->answered | proc_set_of(e->candidate));
-}
-
 /* Whether too few have answered for it to matter how. */
 static bool is_hopeless(const struct raft_story_election *e)
 {
-    return 2 * (members_count(e->answered) + 1) <= count_voters(e);
+    return 2 * (members_count(e->answered) + 1) <= raft_story_voters(e);
 }
 
 /* They are in the words of `raft trace`. */
@@ -90,7 +99,8 @@ static void add_silent(json_t *rows, const struct topology *t, const struct raft
 
 static bool is_repetition(const struct raft_story_election *a, const struct raft_story_election *b)
 {
-    if (a->won || b->won || a->pre_vote != b->pre_vote || a->answered != b->answered) {
+    if (a->won || b->won || a->ordered || b->ordered || a->pre_vote != b->pre_vote ||
+        a->answered != b->answered) {
         return false;
     }
 
@@ -104,8 +114,10 @@ static bool is_repetition(const struct raft_story_election *a, const struct raft
 
 /* A server that cannot win stands again and again. Mark its next attempts that went the same way as
  * told, and return the term of the last. */
-static int64_t join_repetitions(const struct raft_story *s, uint32_t first, bool *told)
+static int64_t join_repetitions(const struct telling *telling, uint32_t first, bool *told)
 {
+    const struct raft_story *s = telling->f->story;
+    const struct topology *t = telling->f->effects.state.topology;
     const struct raft_story_election *e = &s->elections[first];
     int64_t term = e->term;
 
@@ -114,7 +126,8 @@ static int64_t join_repetitions(const struct raft_story *s, uint32_t first, bool
         if (!proc_id_eq(next->candidate, e->candidate)) {
             continue;
         }
-        if (!is_repetition(e, next)) {
+        if (!is_repetition(e, next) || !is_within(telling, next->at_us) ||
+            raft_story_is_open(next, t, telling->f->end_us)) {
             break;
         }
         told[i] = true;
@@ -123,48 +136,72 @@ static int64_t join_repetitions(const struct raft_story *s, uint32_t first, bool
     return term;
 }
 
-static void add_election(json_t *rows, const struct topology *t,
-                         const struct raft_story_election *e, int64_t last_term)
+/* Why a candidate loses although a majority has voted for it. */
+static const char *why_in_vain(enum raft_story_end end)
 {
+    switch (end) {
+    case RAFT_STORY_STANDS:
+        return "too few of them reach it";
+    case RAFT_STORY_STOOD_AGAIN:
+        return "too few of them reach it before it stands again";
+    case RAFT_STORY_FOLLOWED:
+        return "too few of them reach it before it hears of a leader or a later term";
+    case RAFT_STORY_DIED:
+        return "too few of them reach it before it goes down";
+    }
+    UNREACHABLE("every end is listed");
+}
+
+static void add_election(const struct telling *telling, const struct raft_story_election *e,
+                         int64_t last_term)
+{
+    const struct topology *t = telling->f->effects.state.topology;
     const uint64_t votes = raft_story_votes(e);
     const bool repeats = last_term != e->term;
+    const bool is_open = raft_story_is_open(e, t, telling->f->end_us);
+    json_t *rows = telling->rows;
+
     json_t *label = json_sprintf("%s %lld", repeats ? "terms" : "term", (long long)e->term);
     if (repeats) {
         json_text_add(label, "-%lld", (long long)last_term);
     }
 
+    const char *verb = e->won ? "wins" : "loses";
     json_t *text = json_string(topology_name(t, e->candidate));
-    json_text_add(text, " %s%s%s", e->won ? "wins" : "loses", e->pre_vote ? " the pre-vote" : "",
-                  repeats ? " each time" : "");
+    if (is_open) {
+        json_text_add(text, " still stands%s", e->pre_vote ? " in the pre-vote" : "");
+    } else {
+        json_text_add(text, " %s%s%s", verb, e->pre_vote ? " the pre-vote" : "",
+                      repeats ? " each time" : "");
+    }
     add_row(rows, label, text);
 
     if (repeats && is_hopeless(e)) {
         json_text_add(text, ", as it reaches no majority");
     } else {
-        json_text_add(text, " with %u of %u votes: ", members_count(votes), count_voters(e));
+        json_text_add(text, " with %u of %u votes: ", members_count(votes), raft_story_voters(e));
         add_names(text, t, votes);
-        if (!e->won && 2 * members_count(votes) > count_voters(e)) {
-            add_row(rows, json_string(""), json_string("  but too few of them reach it in time"));
+        if (!e->won && !is_open && 2 * members_count(votes) > raft_story_voters(e)) {
+            add_row(rows, json_string(""), json_sprintf("  but %s", why_in_vain(e->end)));
         }
         add_refusals(rows, t, e);
+    }
+
+    if (!raft_steps_caused(telling->steps, e)) {
+        json_text_add(text, " (by its timer)");
     }
     add_silent(rows, t, e);
 }
 
-static json_t *election_rows(const struct topology *t, const struct raft_story *s)
+static void add_elections(const struct telling *telling)
 {
+    const struct raft_story *s = telling->f->story;
     bool told[RAFT_STORY_ELECTIONS_MAX] = {false};
-    json_t *rows = json_array();
     for (uint32_t i = 0; i < s->elections_n; i++) {
-        if (!told[i]) {
-            add_election(rows, t, &s->elections[i], join_repetitions(s, i, told));
+        if (!told[i] && is_within(telling, s->elections[i].at_us)) {
+            add_election(telling, &s->elections[i], join_repetitions(telling, i, told));
         }
     }
-
-    if (s->elections_n == 0) {
-        add_row(rows, json_string(""), json_string("nobody stood"));
-    }
-    return rows;
 }
 
 /* -- Writes and reads. -- */
@@ -181,8 +218,9 @@ static void add_answer(json_t *text, const struct request *r)
         json_text_add(text, "no answer%s", writes ? ", so it may or may not happen" : "");
     } else if (request_outcome(r) == REQUEST_UNKNOWN) {
         json_text_add(text, "not confirmed, so it may or may not happen");
-    } else if (!r->by_hand) {
-        json_text_add(text, "refused, as the server is down"); /* so it has not logged it */
+    } else if (!r->by_hand) { /* the server has not logged it */
+        json_text_add(text, "refused, as the server is %s",
+                      r->reason == REASON_NOT_MEMBER ? "a spare" : "down");
     } else if (request_outcome(r) == REQUEST_REFUSED) {
         json_text_add(text, "refused, %s",
                       r->reason == REASON_NO_QUORUM ? "as it reaches no leader with a majority"
@@ -195,10 +233,15 @@ static void add_answer(json_t *text, const struct request *r)
     }
 }
 
-static json_t *request_rows(const struct topology *t, const struct raft_story *s)
+static void add_requests(const struct telling *telling)
 {
-    json_t *rows = json_array();
+    const struct topology *t = telling->f->effects.state.topology;
+    const struct raft_story *s = telling->f->story;
     for (const struct request *r = s->requests; r < s->requests + s->requests_n; r++) {
+        if (!is_within(telling, r->asked_us)) {
+            continue;
+        }
+
         json_t *text = json_string("");
         if (r->kind == REQUEST_WRITE) {
             json_text_add(text, "write of %s = %s: ", r->key, value_of(r));
@@ -208,9 +251,8 @@ static json_t *request_rows(const struct topology *t, const struct raft_story *s
         }
 
         add_answer(text, r);
-        add_row(rows, json_string(topology_name(t, r->node)), text);
+        add_row(telling->rows, json_string(topology_name(t, r->node)), text);
     }
-    return rows;
 }
 
 /* -- Logs. -- */
@@ -263,13 +305,23 @@ static void add_overwritten(json_t *text, const struct raft_story_overwritten *o
     }
 }
 
-/* Raft itself calls every server a follower that neither leads nor stands. */
-static const char *role_of(const struct run_figures *f, struct proc_id node)
+static void add_losses(const struct telling *telling)
 {
-    const char *state = raft_json_state(f, node);
-    const enum membership is = members_of(f->effects.state.members, node);
-    const bool follows = strcmp(state, raft_role_text(RAFT_STATE_FOLLOWER)) == 0;
-    return follows && is != MEMBERSHIP_VOTER ? membership_text(is) : state;
+    const struct topology *t = telling->f->effects.state.topology;
+    const struct raft_story *s = telling->f->story;
+    for (const struct raft_story_loss *l = s->losses; l < s->losses + s->losses_n; l++) {
+        if (!is_within(telling, l->at_us)) {
+            continue;
+        }
+
+        json_t *text = json_sprintf("loses %s %lld", l->first == l->last ? "entry" : "entries",
+                                    (long long)l->first);
+        if (l->last > l->first) {
+            json_text_add(text, "-%lld", (long long)l->last);
+        }
+        json_text_add(text, " to the leader's %s", l->to_snapshot ? "snapshot" : "log");
+        add_row(telling->rows, json_string(topology_name(t, l->node)), text);
+    }
 }
 
 static json_t *log_rows(const struct run_figures *f)
@@ -284,21 +336,91 @@ static json_t *log_rows(const struct run_figures *f)
                       (long long)max(f->effects.state.procs[id.v].raft.committed, 0));
         add_overwritten(text, &f->story->overwritten[id.v]);
 
-        add_row(rows, json_sprintf("%s %s", topology_name(t, id), role_of(f, id)), text);
+        add_row(rows, json_sprintf("%s %s", topology_name(t, id), raft_json_state(f, id)), text);
     }
     return rows;
 }
 
-json_t *ending_raft_json(const struct run_figures *f)
+/* -- The parts. -- */
+
+/* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
+ * it caused nothing. */
+static void add_step(json_t *rows, struct telling stretch, const json_t *step_or_null)
 {
-    const struct topology *t = f->effects.state.topology;
+    stretch.rows = json_array();
+    add_elections(&stretch);
+    add_requests(&stretch);
+    add_losses(&stretch);
+
+    const json_int_t number = raft_steps_number(step_or_null);
+    const char *text = json_text_at(step_or_null, "text");
+    if (number > 0) {
+        add_row(rows, json_sprintf("%lld", (long long)number), json_text_of(text));
+    } else if (json_array_size(stretch.rows) > 0 && step_or_null == NULL) {
+        add_row(rows, json_string(""), json_string("at the start"));
+    } else if (json_array_size(stretch.rows) > 0) {
+        add_row(rows, json_text_of(json_text_at(step_or_null, "phase")), json_text_of(text));
+    }
+
+    int width = 0;
+    for (size_t i = 0; i < json_array_size(stretch.rows); i++) {
+        const json_t *row = json_array_get(stretch.rows, i);
+        width =
+            *json_text_at(row, "label") != '\0' ? (int)strlen(json_text_at(row, "label")) : width;
+        add_row(rows, json_string(""),
+                json_sprintf("  %-*s  %s", width, json_text_at(row, "label"),
+                             json_text_at(row, "text")));
+    }
+    json_decref(stretch.rows);
+}
+
+static json_t *step_rows(const struct telling *whole)
+{
+    const json_t *played = raft_steps_played(whole->steps);
+    struct telling stretch = *whole;
+    const json_t *step = NULL;
+    json_t *rows = json_array();
+
+    for (size_t i = 0; i <= json_array_size(played); i++) {
+        const json_t *next = json_array_get(played, i);
+        stretch.until_us = next != NULL ? raft_steps_began_us(next) : whole->until_us;
+        add_step(rows, stretch, step);
+
+        stretch.from_us = stretch.until_us;
+        step = next;
+    }
+    return rows;
+}
+
+static void add_lists(json_t *parts, struct telling whole)
+{
+    whole.rows = json_array();
+    add_elections(&whole);
+    if (json_array_size(whole.rows) == 0) {
+        add_row(whole.rows, json_string(""), json_string("nobody stood"));
+    }
+    add_part(parts, "Elections", whole.rows);
+
+    whole.rows = json_array();
+    add_requests(&whole);
+    add_part(parts, "Writes and reads", whole.rows);
+}
+
+json_t *ending_raft_json(const struct run_figures *f, const json_t *steps)
+{
+    const struct telling whole = {
+        .f = f, .steps = steps, .from_us = INT64_MIN, .until_us = INT64_MAX};
     if (f->story == NULL) {
         return NULL;
     }
 
     json_t *parts = json_array();
-    add_part(parts, "Elections", election_rows(t, f->story));
-    add_part(parts, "Writes and reads", request_rows(t, f->story));
+    if (json_array_size(raft_steps_played(steps)) > 0) {
+        add_part(parts, "Step by step", step_rows(&whole));
+    } else {
+        add_lists(parts, whole);
+    }
+
     add_part(parts,
              "Logs at the end (the term of each entry; a new leader adds one or two empty ones)",
              log_rows(f));

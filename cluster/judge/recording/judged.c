@@ -10,6 +10,7 @@
 #include "cluster/judge/recording/line.h"
 #include "cluster/judge/recording/pieces.h"
 #include "cluster/judge/recording/raft_json.h"
+#include "cluster/judge/recording/raft_steps.h"
 #include "cluster/judge/recording/step_checks.h"
 #include "cluster/judge/recording/summary.h"
 #include "cluster/judge/recording/time_jumps.h"
@@ -241,7 +242,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
 
     json_t *steps = runfile_steps(runfile);
     take_timings(j, steps);
-    raft_json_take_unheard(&j->figures, steps);
+    raft_steps_take_requests(&j->figures, steps);
 
     j->errors = runfile_errors(runfile);
     j->programs = runfile_programs(runfile);
@@ -593,7 +594,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
     json_object_set_new(o, "clock_margin_us", json_integer(j->figures.clock_margin_us));
     json_object_set_new(o, "timings", timings_json(&j->timings));
     json_object_set_new(o, "replication", replication_json(j));
-    json_object_set_new(o, "raft", raft_json(&j->figures));
+    json_object_set_new(o, "raft", raft_json(&j->figures, j->steps));
     json_object_set_new(o, "devices", devices_json(j));
     json_object_set_new(o, "agents", agents_json(&j->figures.effects));
     json_object_set_new(o, "calls", calls_json(&j->figures));

@@ -1,11 +1,10 @@
 #include "cluster/judge/recording/raft_json.h"
 
 #include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/recording/raft_steps.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-
-#include <stdio.h>
 
 /* A server that abstains may have voted before it lost its disk. */
 static const char *why_of(enum ballot ballot)
@@ -40,8 +39,17 @@ static json_t *names_json(const struct topology *t, uint64_t nodes)
     return names;
 }
 
-static json_t *election_json(const struct topology *t, const struct raft_story_election *e)
+/* The number of the step under `when` that was being played, or null. */
+static json_t *step_json(const json_t *steps, int64_t at_us)
 {
+    const json_int_t number = raft_steps_number(raft_steps_at(steps, at_us));
+    return number > 0 ? json_integer(number) : json_null();
+}
+
+static json_t *election_json(const struct run_figures *f, const json_t *steps,
+                             const struct raft_story_election *e)
+{
+    const struct topology *t = f->effects.state.topology;
     const uint64_t votes = raft_story_votes(e);
     json_t *refused = json_array();
     PROC_SET_EACH (id, e->answered & ~votes) {
@@ -49,17 +57,21 @@ static json_t *election_json(const struct topology *t, const struct raft_story_e
                                                  why_of(e->ballots[id.v])));
     }
 
-    return json_pack("{s:I, s:s, s:b, s:o, s:o, s:o}", "term", (json_int_t)e->term, "candidate",
-                     topology_name(t, e->candidate), "won", e->won, "votes", names_json(t, votes),
-                     "refused", refused, "silent", names_json(t, e->asked & ~e->answered));
+    json_t *won = raft_story_is_open(e, t, f->end_us) ? json_null() : json_boolean(e->won);
+    return json_pack("{s:I, s:s, s:o, s:o, s:o, s:o, s:o, s:s}", "term", (json_int_t)e->term,
+                     "candidate", topology_name(t, e->candidate), "won", won, "votes",
+                     names_json(t, votes), "refused", refused, "silent",
+                     names_json(t, e->asked & ~e->answered), "step", step_json(steps, e->at_us),
+                     "by", raft_steps_caused(steps, e) ? "step" : "timer");
 }
 
-static json_t *elections_json(const struct topology *t, const struct raft_story *s, bool pre_vote)
+static json_t *elections_json(const struct run_figures *f, const json_t *steps, bool pre_vote)
 {
+    const struct raft_story *s = f->story;
     json_t *list = json_array();
     for (uint32_t i = 0; i < s->elections_n; i++) {
         if (s->elections[i].pre_vote == pre_vote) {
-            json_array_append_new(list, election_json(t, &s->elections[i]));
+            json_array_append_new(list, election_json(f, steps, &s->elections[i]));
         }
     }
     return list;
@@ -91,7 +103,16 @@ const char *raft_json_state(const struct run_figures *f, struct proc_id node)
     if (!p->life.runs) {
         return "down";
     }
-    return p->status == SITE_HUNG ? "hung" : raft_role_text(p->raft.state);
+    if (p->status == SITE_HUNG) {
+        return "hung";
+    }
+
+    /* Raft itself calls every server a follower that neither leads nor stands. */
+    const enum membership is = members_of(f->effects.state.members, node);
+    if (p->raft.state == RAFT_STATE_FOLLOWER && is != MEMBERSHIP_VOTER) {
+        return membership_text(is);
+    }
+    return raft_role_text(p->raft.state);
 }
 
 static json_t *log_json(const struct run_figures *f, struct proc_id node)
@@ -119,37 +140,7 @@ static json_t *log_json(const struct run_figures *f, struct proc_id node)
                      (json_int_t)max(raft->committed, 0), "overwritten", overwritten);
 }
 
-void raft_json_take_unheard(struct run_figures *f, const json_t *steps)
-{
-    const json_t *all = json_object_get(steps, "unheard");
-    for (size_t i = 0; i < json_array_size(all) && f->story != NULL; i++) {
-        const json_t *one = json_array_get(all, i);
-        struct request r = {
-            .kind = REQUEST_READ,
-            .node = topology_proc_named(f->effects.state.topology, json_text_at(one, "node")),
-            .asked_us = json_integer_value(json_object_get(one, "at_us")),
-            .answered_us = REQUEST_NEVER,
-            .stale_us = -1};
-        snprintf(r.key, sizeof r.key, "%s", json_text_at(one, "number"));
-        snprintf(r.value, sizeof r.value, "%s", json_text_at(one, "value"));
-
-        if (json_is_true(json_object_get(one, "writes"))) {
-            r.kind = REQUEST_WRITE;
-        } else if (json_is_true(json_object_get(one, "local"))) {
-            r.kind = REQUEST_LOCAL_READ;
-        }
-        if (json_is_true(json_object_get(one, "down"))) {
-            r.answered_us = r.asked_us;
-            r.reason = REASON_NO_QUORUM;
-        }
-
-        if (raft_story_add_unheard(f->story, &r) && r.kind != REQUEST_WRITE) {
-            client_figures_add_unheard(&f->client, &r);
-        }
-    }
-}
-
-json_t *raft_json(const struct run_figures *f)
+json_t *raft_json(const struct run_figures *f, const json_t *steps)
 {
     const struct topology *t = f->effects.state.topology;
     const struct raft_story *s = f->story;
@@ -159,7 +150,9 @@ json_t *raft_json(const struct run_figures *f)
 
     json_t *operations = json_array();
     for (uint32_t i = 0; i < s->requests_n; i++) {
-        json_array_append_new(operations, operation_json(t, &s->requests[i]));
+        json_t *one = operation_json(t, &s->requests[i]);
+        json_object_set_new(one, "step", step_json(steps, s->requests[i].asked_us));
+        json_array_append_new(operations, one);
     }
 
     json_t *logs = json_array();
@@ -167,7 +160,7 @@ json_t *raft_json(const struct run_figures *f)
         json_array_append_new(logs, log_json(f, id));
     }
 
-    return json_pack("{s:o, s:o, s:o, s:o, s:b}", "elections", elections_json(t, s, false),
-                     "pre_votes", elections_json(t, s, true), "operations", operations, "logs",
+    return json_pack("{s:o, s:o, s:o, s:o, s:b}", "elections", elections_json(f, steps, false),
+                     "pre_votes", elections_json(f, steps, true), "operations", operations, "logs",
                      logs, "complete", !s->is_cut);
 }

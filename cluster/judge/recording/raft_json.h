@@ -8,11 +8,10 @@
 
 #define RAFT_JSON_TERMS_MAX 10000 /* of a longer log, only the last entries are listed */
 
-/* A new reference; NULL unless the cluster has only Raft. */
-json_t *raft_json(const struct run_figures *f);
-/* Add the requests that no node has logged, from the stored steps of the run. */
-void raft_json_take_unheard(struct run_figures *f, const json_t *steps);
-/* What a server was at the end of the run: its role in Raft, "down" or "hung". */
+/* A new reference; NULL unless the cluster has only Raft. `steps` are those that the run has stored,
+ * and may be NULL. */
+json_t *raft_json(const struct run_figures *f, const json_t *steps);
+/* What a server was at the end of the run: its role in Raft, "standby", "spare", "down" or "hung". */
 const char *raft_json_state(const struct run_figures *f, struct proc_id node);
 
 #endif

@@ -175,7 +175,8 @@ static void on_disconnected(void *context, struct proc_id peer)
     struct audit_node *n = context;
     const struct replica *r = replica_of(n);
     if (r->raft.state != RAFT_FOLLOWER || !proc_id_eq(replica_leader(r), peer) ||
-        replica_members_own(r) != MEMBERSHIP_VOTER || r->rejoin.abstains) {
+        replica_members_own(r) != MEMBERSHIP_VOTER || r->rejoin.abstains ||
+        n->audit->topology->raft.no_fast_failover) {
         return;
     }
 
@@ -387,8 +388,8 @@ static bool is_true(const struct audit_node *n, enum ballot reason)
 static void note_ballot(struct audit_node *n, struct audit_ballot *last, const struct event *e)
 {
     const struct audit_ballot is = {e->value2, e->value, e->at.us, e->text[0] == 'p'};
-    const bool repeats =
-        is.term == last->term && is.value == last->value && is.pre_vote == last->pre_vote;
+    const bool repeats = is.term == last->term && is.value == last->value &&
+                         is.pre_vote == last->pre_vote && !replica_timers_held(replica_of(n));
 
     /* One timeout less than the node waits, because its clock may run fast. */
     const int64_t pause_us =

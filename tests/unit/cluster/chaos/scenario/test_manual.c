@@ -184,10 +184,10 @@ static void put_fields(FILE *f, int fields, const char *after)
 
 static void put_steps(FILE *f)
 {
-#define STEP(name, word, must, may, meaning) \
-    fputs("| `" #word "` | ", f);            \
-    put_fields(f, must, "");                 \
-    put_fields(f, may, "?");                 \
+#define STEP(name, word, need, effect, must, may, meaning) \
+    fputs("| `" #word "` | ", f);                          \
+    put_fields(f, must, "");                               \
+    put_fields(f, may, "?");                               \
     fputs("| " meaning " |\n", f);
     SCENARIO_STEP_MAP(STEP)
 #undef STEP
