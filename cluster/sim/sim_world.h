@@ -39,6 +39,8 @@ void sim_world_start(struct sim_world *w);
 /* Make or end one fault now. false: it does not apply now. A process that was healed in this
  * instant first runs for a microsecond. */
 bool sim_world_inject(struct sim_world *w, const struct sim_fault *fault);
+/* Why a fault does not apply now, as the rest of a sentence about its target; NULL: it does. */
+const char *sim_world_obstacle(const struct sim_world *w, const struct sim_fault *fault);
 void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
 /* Make a node a voter or a spare, in as many steps as that takes. */
 void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes);

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #define PERIOD_US 100000 /* a starved process runs for a share of this period, as in a cgroup */
+#define NO_DISK   "keeps nothing on a disk"
 
 static bool in_group(const struct sim_fault *f, uint16_t v)
 {
@@ -241,46 +242,61 @@ static bool may_wipe_side(const struct sim_world *w, struct proc_id side)
     return !sim_db_has_only_copy(sim_proc_store(w->procs[side.v]), others, n);
 }
 
-static bool may_wipe(const struct sim_world *w, struct proc_id target)
+static const char *obstacle_to_wipe(const struct sim_world *w, struct proc_id target)
 {
-    if (topology_proc_of(w->config.topology, target)->kind == PROC_NODE) {
-        return may_wipe_node(w, target);
+    if (!has_disk(w, target)) {
+        return NO_DISK;
     }
-    return has_disk(w, target) && may_wipe_side(w, target);
+    if (topology_proc_of(w->config.topology, target)->kind == PROC_NODE) {
+        return may_wipe_node(w, target) ? NULL : "holds a log without which no majority has one";
+    }
+    return may_wipe_side(w, target) ? NULL : "holds the only copy of a call record on its disk";
 }
 
-static bool is_applicable(const struct sim_world *w, const struct sim_fault *f)
+/* A hung process can be killed, but cannot stop gracefully. */
+static const char *obstacle_of_life(const struct sim_proc *p, const struct fault_row *row)
 {
-    if (!exists(w, f->target.v) || (f->wipe && !may_wipe(w, f->target))) {
-        return false;
+    const bool is_killed = row->target == FAULT_TARGET_PROCESS && row->life == FAULT_LIFE_ENDS &&
+                           row->notice != FAULT_NOTICE_FAREWELL;
+    if (!sim_proc_alive(p)) {
+        return "is down";
+    }
+    return sim_proc_paused(p) && !is_killed ? "hangs" : NULL;
+}
+
+const char *sim_world_obstacle(const struct sim_world *w, const struct sim_fault *f)
+{
+    if (!exists(w, f->target.v)) {
+        return "is not simulated";
+    }
+    if (f->wipe && obstacle_to_wipe(w, f->target) != NULL) {
+        return obstacle_to_wipe(w, f->target);
     }
 
     const struct topology_proc *t = topology_proc_of(w->config.topology, f->target);
     const struct sim_proc *p = w->procs[f->target.v];
     const struct fault_row *row = fault_row(f->kind);
-    bool running = sim_proc_alive(p) && !sim_proc_paused(p);
+    const bool has_service = t->kind == PROC_NODE &&
+                             (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
+    const bool has_private = t->kind == PROC_PG || t->kind == PROC_ICM || f->others != 0;
 
     switch (row->target) {
-    case FAULT_TARGET_PROCESS: /* a hung process can be killed, but cannot stop gracefully */
-        return running || row->life == FAULT_LIFE_ALONE ||
-               (sim_proc_alive(p) && row->life == FAULT_LIFE_ENDS &&
-                row->notice != FAULT_NOTICE_FAREWELL);
+    case FAULT_TARGET_PROCESS:
+        return row->life == FAULT_LIFE_ALONE ? NULL : obstacle_of_life(p, row);
     case FAULT_TARGET_SERVICE:
-        return running && t->kind == PROC_NODE &&
-               (f->service == SERVICE_CALLMANAGER ? t->callmanager : t->ctimanager);
+        return has_service ? obstacle_of_life(p, row) : "does not run that service";
     case FAULT_TARGET_DISK:
-        return has_disk(w, f->target);
+        return has_disk(w, f->target) ? NULL : NO_DISK;
     case FAULT_TARGET_PARTS:
-        return f->kind != FAULT_PRIVATE || t->kind == PROC_PG || t->kind == PROC_ICM ||
-               f->others != 0;
+        return f->kind != FAULT_PRIVATE || has_private ? NULL : "has no private network";
     case FAULT_TARGET_MEMBERS:
-        return t->kind == PROC_NODE;
+        return t->kind == PROC_NODE ? NULL : "is not a node";
     case FAULT_TARGET_MACHINE:
     case FAULT_TARGET_ENTRY:
-        return running;
+        return obstacle_of_life(p, row);
     case FAULT_TARGET_NETWORK:
     case FAULT_TARGET_CLOCK:
-        return true;
+        return NULL;
     }
     UNREACHABLE("all that can be met is listed");
 }
@@ -411,7 +427,7 @@ bool sim_world_inject(struct sim_world *w, const struct sim_fault *f)
     if (!fault_leaves_running(f->kind)) {
         pass_restart(w, f->target);
     }
-    if (!is_applicable(w, f)) {
+    if (sim_world_obstacle(w, f) != NULL) {
         return false;
     }
     w->fired[f->kind]++;

@@ -202,11 +202,27 @@ static void note_ignored(const struct notes *notes, const struct topology *t)
     }
 }
 
+static void note_lone_ctimanagers(const struct notes *notes, const struct topology *t)
+{
+    PROC_SET_EACH (id, design_kind(t, PROC_PG)) {
+        const struct topology_proc *side = topology_proc_of(t, id);
+        const struct topology_proc *node = topology_proc_of(t, side->ctimanager_node);
+        if (node != NULL && !node->callmanager) {
+            note(notes, "warning",
+                 "%s can never become active, because a CTI Manager serves only beside a "
+                 "CallManager; add callmanager to the services of %s, or give %s another "
+                 "ctimanager",
+                 side->name, node->name, side->name);
+        }
+    }
+}
+
 static void note_settings(const struct notes *notes, const struct topology *t)
 {
     note_raft_timers(notes, &t->timers);
     note_raft_votes(notes, t);
     note_ignored(notes, t);
+    note_lone_ctimanagers(notes, t);
 }
 
 static void note_overload(const struct notes *notes, const struct topology *t)

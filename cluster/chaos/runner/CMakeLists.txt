@@ -8,7 +8,9 @@ rehome_library(runner
         nemesis.c
         policies.c
         pool.c
+        scenario_advice.c
         scenario_break.c
+        scenario_epilogue.c
         scenario_lesson.c
         scenario_live.c
         scenario_order.c

@@ -13,6 +13,9 @@
 #define ADVICE_QUORUM "Add `lose_quorum: true` to the scenario file to allow it."
 #define ADVICE_TIME \
     "Give it a later `at` in the scenario file, or the earlier fault a shorter `for`."
+#define ADVICE_OVERLAP                                                                            \
+    "If a cut is meant to overlap it, add `exact: true` to the scenario file. Otherwise give it " \
+    "a later `at`."
 #define ADVICE_MOMENT \
     "Let another fault bring the moment about, and add `lose_quorum: true` if both hit nodes."
 #define ADVICE_TARGET "Give it another target or another `at` in the scenario file."
@@ -85,6 +88,17 @@ static bool collides(const struct scenario_step_state *st, const struct scenario
     return false;
 }
 
+/* Whether the fault is a cut, or meets one. */
+static bool has_cut(const struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    bool any = !proc_id_some(f->target);
+    for (const struct scenario_fault *other = st->faults; other < st->faults + st->faults_n;
+         other++) {
+        any = any || (!proc_id_some(other->target) && (core_of(other) & core_of(f)) != 0);
+    }
+    return any && !st->scenario->exact;
+}
+
 static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
@@ -98,7 +112,8 @@ static struct hindrance hindrance_of(const struct scenario_step_state *st,
 {
     const struct scenario *s = st->scenario;
     if (!e->overlap && collides(st, f)) {
-        return (struct hindrance){"has another fault", ADVICE_TIME};
+        return (struct hindrance){"has another fault",
+                                  has_cut(st, f) ? ADVICE_OVERLAP : ADVICE_TIME};
     }
     if (fault_row(f->how)->target == FAULT_TARGET_MEMBERS && !s->exact &&
         !can_leave(st, f->target)) {

@@ -13,6 +13,10 @@
 #define USUAL_WRAPUP_MS    3000
 #define LONGEST_CALL_TIMES 4
 
+/* And for this mean time between two calls. One gap in 20,000 is ten times its mean. */
+#define USUAL_GAP_MS      1000
+#define LONGEST_GAP_TIMES 10
+
 /* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
 static bool needs_calls_over(const struct scenario_step *step)
 {
@@ -23,6 +27,17 @@ static bool needs_calls_over(const struct scenario_step *step)
 static int64_t excess_us(struct duration mean, int64_t usual_ms)
 {
     return max(mean.us - usual_ms * 1000, INT64_C(0));
+}
+
+/* The extra time for a step that waits for a call, on a site where calls are rare. */
+static int64_t rarity_us(const struct topology_traffic *t, const struct scenario_step *step)
+{
+    const int64_t mps =
+        t->agent_calls_mps + (step->step == SCENARIO_TRAFFIC ? t->phone_calls_mps : 0);
+    if (mps == 0) {
+        return 0;
+    }
+    return LONGEST_GAP_TIMES * excess_us(duration_ms(1000 * 1000 / mps), USUAL_GAP_MS);
 }
 
 /* The extra time for a step that waits until calls end, on a site with long simulated calls. A call
@@ -37,7 +52,8 @@ static int64_t simulated_us(const struct scenario_step_state *st, const struct s
     const int64_t rung_us =
         t->fickle_percent > 0 ? st->cluster->topology.timers.ring_timeout.us : 0;
     if (step->step == SCENARIO_ROUTED || step->step == SCENARIO_TRAFFIC) {
-        return 2 * rung_us; /* the ringing, and the agent's pause after it */
+        /* A fickle agent lets the phone ring, and pauses for as long. */
+        return 2 * rung_us + (st->traffic_off ? 0 : rarity_us(t, step));
     }
     if (!needs_calls_over(step) || (step->step != SCENARIO_PRESERVED_OVER && !st->traffic_off)) {
         return 0;

@@ -1,5 +1,6 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/fault_aim.h"
+#include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/chaos/runner/scenario_workload.h"
@@ -50,8 +51,10 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
             snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
         }
 
-        json_t *missed = json_pack("{s:o, s:o}", "title", json_text_of(scenario_steps_text(step)),
-                                   "observed", json_text_of(observed));
+        json_t *missed =
+            json_pack("{s:o, s:o, s:s}", "title", json_text_of(scenario_steps_text(step)),
+                      "observed", json_text_of(observed), "advice",
+                      scenario_advice_for(&p->state, step, code == OUTCOME_TIMEOUT));
         const struct scenario_step_wait *wait = &p->state.wait;
         if (code == OUTCOME_TIMEOUT) {
             json_object_set_new(missed, "from_us", json_integer(wait->from_us));
@@ -91,6 +94,14 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
     int code = scenario_step_run(&p->state, step);
     if (code == OUTCOME_DONE) {
         code = scenario_pace_finish(&p->state, step);
+    }
+
+    /* A real phone or a program of the user may supply what the site lacks, so the step had its
+     * chance. That nothing came is no fault of the cluster. */
+    const char *lack = scenario_steps_lack(step, &p->state.cluster->topology);
+    if (code == OUTCOME_TIMEOUT && lack != NULL) {
+        snprintf(p->state.why, sizeof p->state.why, "%s", lack);
+        code = OUTCOME_NO;
     }
     outcome_capture(NULL, 0);
     scenario_step_wait_end(&p->state);
@@ -254,6 +265,7 @@ static void announce(const struct scenario_step_state *st)
     }
 
     if (!scenario_file_is_random(st->scenario)) {
+        scenario_advice_foresee(st);
         fault_aim_foresee(st);
     }
 }
@@ -294,7 +306,8 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     }
 
     int code = run_phase(p, "given", s->given, s->given_count);
-    p->unjudged = json_array_size(p->failed) > 0;
+    p->unready = json_array_size(p->failed) > 0;
+    p->unjudged = p->unready;
 
     if (code == OUTCOME_DONE && !p->unjudged) {
         code = run_trial(p, s);
@@ -396,6 +409,9 @@ json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or
     if (p->played != NULL) {
         json_object_set(steps, "played", p->played);
         json_object_set(steps, "requests", st->requests);
+    }
+    if (p->unready) {
+        json_object_set_new(steps, "unready", json_true());
     }
     if (st->scenario->breaks_nothing) {
         json_object_set_new(steps, "breaks_nothing", json_true());

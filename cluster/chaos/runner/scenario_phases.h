@@ -18,6 +18,7 @@ struct scenario_phases {
     const char *phase;    /* of the current step */
     uint32_t number;      /* of that step under `when`, from 1; 0 in another phase */
     bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */
+    bool unready;  /* the former: the cluster never got as far as the trial */
     bool leftover; /* a fault from before the run was in place when it began */
 };
 

@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/scenario_sim.h"
 
 #include "cluster/chaos/runner/link_delay.h"
+#include "cluster/chaos/runner/scenario_epilogue.h"
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
@@ -54,7 +55,9 @@ struct scenario_sim {
     /* The steps may run the world up to this time; the first action follows it. A step that asks
      * for more is interrupted. Until it has returned, only its own clock goes on. */
     int64_t steps_until_us;
-    int64_t overtime_us; /* > 0: the steps are interrupted */
+    int64_t overtime_us;               /* > 0: the steps are interrupted */
+    bool may_run_on;                   /* an epilogue may still be played, in a second run */
+    struct scenario_epilogue epilogue; /* that the checks ask for */
 };
 
 /* Whether the steps may run the world up to `us`. If not, it runs as far as they may. */
@@ -236,7 +239,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
         *ret_t0_us = sim_world_now(s->world);
         return OUTCOME_DONE;
     }
-    return outcome_error(OUTCOME_NO, NULL, "%s cannot be broken like that now", f->whom);
+    return outcome_error(OUTCOME_NO, NULL, "%s %s", f->whom, sim_world_obstacle(s->world, &fault));
 }
 
 static int undo(void *context, const struct scenario_fault *f)
@@ -370,7 +373,7 @@ static void conclude(const struct scenario_sim *s, const struct history *h, json
     struct check_result phones = {.id = ""};
     json_object_set_new(steps, "simulated", json_array());
 
-    if (sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
+    if (!s->phases.unready && sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
         add_simulated(&phones, steps, ret);
     }
     if (s->options->audit != AUDIT_NONE) {
@@ -466,8 +469,13 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
     }
     conclude(s, &h, steps, ret);
 
+    if (s->may_run_on && ret->verdict == VERDICT_INCONCLUSIVE && history_fault(&h) != NULL) {
+        s->epilogue = scenario_epilogue_plan(&s->phases, ret->results, ret->results_n);
+    }
+
     int code = OUTCOME_DONE;
-    if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
+    if (!s->epilogue.is_due && s->options->folder != NULL &&
+        (!s->options->failed_only || has_failed(ret))) {
         code = keep(s, &h, steps, ret_verdict);
     }
 
@@ -588,7 +596,14 @@ int scenario_sim_warn(const struct scenario_sim_options *options)
     struct scenario_sim *s = memory_new(1, sizeof *s);
     s->options = options;
 
-    const int code = load(s);
+    int code = load(s);
+    if (code == OUTCOME_DONE && scenario_needs_links(options->scenario, &s->cluster.topology) ==
+                                    SCENARIO_NEEDS_LINKS_HOPELESS) {
+        code = outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
+                             "with link_latency %s the cluster can never become healthy: a round "
+                             "trip takes longer than a leader waits for its followers",
+                             options->scenario->link_latency);
+    }
     if (code == OUTCOME_DONE && !options->quiet) {
         topology_notes_settings(&s->cluster.topology, stderr);
         scenario_limits_note(options->scenario, options->trigger, stderr);
@@ -652,6 +667,27 @@ void scenario_sim_close(struct scenario_sim **sim)
     *sim = NULL;
 }
 
+/* Judging a run ends it. But it is deterministic, so it can be played once more, and go on. */
+static int run_on(const struct scenario_sim_options *options, struct scenario_epilogue epilogue,
+                  struct sim_outcome *ret_outcome, json_t **ret_verdict)
+{
+    struct scenario_sim_options again = *options;
+    struct scenario_sim *s = NULL;
+    again.quiet = true;
+
+    int code = scenario_sim_open(&again, &s);
+    if (code == OUTCOME_DONE) {
+        s->phases.quiet = options->quiet;
+        code = scenario_epilogue_play(&s->phases, epilogue);
+    }
+    if (code == OUTCOME_DONE) {
+        code = scenario_sim_judge(s, ret_outcome, ret_verdict);
+    }
+
+    scenario_sim_close(&s);
+    return code;
+}
+
 int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
                      json_t **ret_verdict)
 {
@@ -660,11 +696,13 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
 
     int code = scenario_sim_open(options, &s);
     if (code == OUTCOME_DONE) {
+        s->may_run_on = options->figures == NULL; /* an experiment measures the run as written */
         code = scenario_sim_judge(s, ret_outcome, ret_verdict);
     }
 
+    const struct scenario_epilogue epilogue = s->epilogue;
     scenario_sim_close(&s);
-    return code;
+    return epilogue.is_due ? run_on(options, epilogue, ret_outcome, ret_verdict) : code;
 }
 
 uint64_t scenario_sim_digest(uint64_t first, const uint64_t *digests, uint64_t n)

@@ -39,12 +39,12 @@ struct scenario_sim_options {
 
 /* `*ret_outcome`: the judges' results, including any step that timed out. `*ret_verdict` (may be
  * NULL; only with a folder): the verdict as JSON. Returns OUTCOME_DONE if it was judged, whatever
- * the verdict; else it prints the error. */
+ * the verdict; else it prints the error. The run may get an epilogue (scenario_epilogue.h). */
 MUST_CHECK int scenario_sim_run(const struct scenario_sim_options *options,
                                 struct sim_outcome *ret_outcome, json_t **ret_verdict);
 
 /* Warn of the topology's unwise settings; call it once for any number of runs. Prints the error if
- * the topology cannot be loaded. */
+ * the topology cannot be loaded, or if its cluster can never become ready for the scenario. */
 MUST_CHECK int scenario_sim_warn(const struct scenario_sim_options *options);
 
 /* -- The same in parts, for the classroom, which goes on between them. -- */

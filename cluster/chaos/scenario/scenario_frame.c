@@ -228,6 +228,29 @@ static bool begins_with_role(const struct scenario *s)
     return false;
 }
 
+/* Whether a step waits for a call before the file itself stops the traffic. */
+static bool needs_traffic(const struct scenario *s, const struct scenario_step *steps, uint32_t n)
+{
+    for (uint32_t i = 0; i < n && steps[i].step != SCENARIO_TRAFFIC_OFF; i++) {
+        const enum scenario_requires need = scenario_steps_need(s, &steps[i]);
+        if (need == SCENARIO_REQUIRES_CALLS || need == SCENARIO_REQUIRES_CALLERS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void leave_traffic_on(struct scenario_step *steps, uint32_t *n)
+{
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < *n; i++) {
+        if (steps[i].step != SCENARIO_TRAFFIC_OFF) {
+            steps[kept++] = steps[i];
+        }
+    }
+    *n = kept;
+}
+
 static void complete_scenario(struct scenario *s)
 {
     const bool classroom = s->lesson > 0 || s->actions_count > 0;
@@ -246,6 +269,9 @@ static void complete_scenario(struct scenario *s)
         s->start_together = true;
     }
 
+    if (needs_traffic(s, s->finally, s->finally_count)) {
+        leave_traffic_on(frame->then, &frame->then_count);
+    }
     if (has_steps) {
         struct scenario *repair = scenario_file_parts(repair_frame);
         TAKE_IF_MISSING(s, repair, finally);

@@ -1,7 +1,9 @@
 #include "cluster/chaos/scenario/scenario_needs.h"
 
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
@@ -229,4 +231,28 @@ bool scenario_needs_one_of_two(const struct topology *t)
 {
     const uint32_t servers = members_count(design_kind(t, PROC_NODE));
     return servers == 2 && nodes(t) == 2 && topology_has_islands(t);
+}
+
+static bool begins_healthy(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->given_count; i++) {
+        if (s->given[i].step == SCENARIO_HEALTHY && s->given[i].under[0] == '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum scenario_needs_links scenario_needs_links(const struct scenario *s, const struct topology *t)
+{
+    const int64_t trip_us = 2 * max(scenario_entries_us(s->link_latency), 0);
+    const int64_t jitter_us = 2 * max(scenario_entries_us(s->link_jitter), 0);
+    if (nodes(t) == 1 || trip_us <= t->timers.raft_election.us) {
+        return SCENARIO_NEEDS_LINKS_FAST;
+    }
+
+    /* A leader looks at its timer only with each heartbeat, so it may last that much longer. */
+    const int64_t last_us = t->timers.raft_election.us + 3 * t->timers.raft_heartbeat.us / 2;
+    return trip_us - jitter_us > last_us && begins_healthy(s) ? SCENARIO_NEEDS_LINKS_HOPELESS
+                                                              : SCENARIO_NEEDS_LINKS_DOUBTFUL;
 }

@@ -61,4 +61,16 @@ bool scenario_needs_witness(const struct scenario *s);
 /* Whether the site is two servers that each serve alone. One may fail without `lose_quorum`. */
 bool scenario_needs_one_of_two(const struct topology *t);
 
+/* What the scenario's `link_latency` leaves of Raft. A leader steps down unless a majority answers
+ * it within one election timeout. */
+enum scenario_needs_links {
+    SCENARIO_NEEDS_LINKS_FAST,
+    SCENARIO_NEEDS_LINKS_DOUBTFUL,
+    SCENARIO_NEEDS_LINKS_HOPELESS /* and the step `healthy` under `given` can never end */
+};
+#define SCENARIO_NEEDS_LINKS_ADVICE                                                            \
+    "lower `link_latency`, or raise `raft.election_timeout` in the topology above twice that " \
+    "latency"
+enum scenario_needs_links scenario_needs_links(const struct scenario *s, const struct topology *t);
+
 #endif

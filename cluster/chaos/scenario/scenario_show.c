@@ -1,19 +1,24 @@
 #include "cluster/chaos/scenario/scenario_show.h"
 
 #include "cluster/chaos/scenario/scenario_checks.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/promises.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/wrap.h"
+#include "node/base/members.h"
+#include "node/base/memory.h"
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#define SHOWN_MAX   (PROMISES_MAX + 64) /* checks of one scenario */
-#define SHOWN_WIDTH 16
-#define ACTION_LEN  1024
+#define SHOWN_MAX     (PROMISES_MAX + 64) /* checks of one scenario */
+#define SHOWN_WIDTH   16
+#define SETTING_WIDTH 18
+#define ACTION_LEN    1024
 
 static json_t *backends_json(const struct scenario *s)
 {
@@ -61,6 +66,59 @@ int scenario_show_list(const struct scenario_all *all, bool json)
     return scenario_refused(all);
 }
 
+/* An empty text is left out. */
+static void add_text(json_t *object, const char *key, const char *text)
+{
+    if (text[0] != '\0') {
+        json_object_set_new(object, key, json_text_of(text));
+    }
+}
+
+static void add_raft(json_t *settings, const struct scenario *s)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    if (scenario_is_exercise(s) && scenario_own_topology(s, t)) {
+        const struct members members = members_first(t);
+        json_object_update_new(settings,
+                               json_pack("{s:i, s:i, s:b, s:b}", "servers",
+                                         (int)members_count(members.voters | members.standbys),
+                                         "raft.voters", (int)members_count(members.voters),
+                                         "raft.pre_vote", !t->raft.no_pre_vote,
+                                         "raft.fast_failover", !t->raft.no_fast_failover));
+        add_text(settings, "raft.reads", t->raft.reads == TOPOLOGY_READS_INDEX ? "index" : "entry");
+    }
+
+    topology_deinit(t);
+    free(t);
+}
+
+/* The fields that shape a run, with the defaults of those that the file leaves out. */
+static json_t *settings_json(const struct scenario *s)
+{
+    json_t *settings = json_object();
+    add_text(settings, "topology", s->topology);
+    add_raft(settings, s);
+    add_text(settings, "target", s->target);
+    add_text(settings, "seed", scenario_seed(s));
+
+    json_object_update_new(
+        settings, json_pack("{s:i, s:i, s:i, s:s, s:b, s:b}", "lookups", (int)scenario_lookups(s),
+                            "writes", (int)scenario_writes(s), "reads", (int)s->reads, "read",
+                            s->read == SCENARIO_READ_LOCAL ? "local" : "linearizable", "exact",
+                            s->exact, "lose_quorum", s->lose_quorum));
+
+    add_text(settings, "link_latency", s->link_latency);
+    add_text(settings, "link_jitter", s->link_jitter);
+    add_text(settings, "raft_latency", s->raft_latency);
+    if (s->raft_batch != 0) {
+        json_object_set_new(settings, "raft_batch", json_integer(s->raft_batch));
+    }
+    if (s->snapshot_every != 0) {
+        json_object_set_new(settings, "snapshot_every", json_integer(s->snapshot_every));
+    }
+    return settings;
+}
+
 static json_t *steps_json(const struct scenario_step *steps, uint32_t n)
 {
     json_t *list = json_array();
@@ -72,9 +130,9 @@ static json_t *steps_json(const struct scenario_step *steps, uint32_t n)
             json_object_update_new(
                 one, json_pack("{s:s, s:s}", "choices", step->choices, "answer", step->answer));
         }
-        if (step->under[0] != '\0') {
-            json_object_set_new(one, "under", json_string(step->under));
-        }
+        add_text(one, "under", step->under);
+        add_text(one, "target", step->target);
+        add_text(one, "sides", step->sides);
         json_array_append_new(list, one);
     }
     return list;
@@ -131,12 +189,12 @@ static int show_json(const struct scenario *s)
     }
 
     table_json(json_pack(
-        "{s:i, s:s, s:i, s:s, s:o, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o}", "schema", 1, "name",
-        s->name, "number", (int)s->number, "title", s->title, "backends", backends_json(s),
+        "{s:i, s:s, s:i, s:s, s:o, s:o, s:s, s:o, s:o, s:o, s:o, s:o, s:o, s:o}", "schema", 1,
+        "name", s->name, "number", (int)s->number, "title", s->title, "backends", backends_json(s),
         "triggers", triggers, "topology", s->topology, "table", table_rows(s), "given",
         steps_json(s->given, s->given_count), "when", steps_json(s->when, s->when_count), "then",
         steps_json(s->then, s->then_count), "finally", steps_json(s->finally, s->finally_count),
-        "promises", promises_json(s->promises, s->promises_count)));
+        "promises", promises_json(s->promises, s->promises_count), "settings", settings_json(s)));
     return OUTCOME_DONE;
 }
 
@@ -159,12 +217,44 @@ static void show_steps(const char *phase, const struct scenario_step *steps, uin
             column += printf("under %s: ", steps[i].under);
         }
 
+        /* A step without words of its own is shown by its fields. */
+        char line[SCENARIO_STEPS_LINE_LEN];
         const char *text = scenario_steps_text(&steps[i]);
-        if (steps[i].within[0] != '\0') {
+        const bool is_bare = strcmp(text, scenario_steps_word(&steps[i])) == 0;
+        if (is_bare) {
+            text = scenario_steps_line(&steps[i], line);
+        }
+
+        if (steps[i].within[0] != '\0' && !(is_bare && steps[i].step == SCENARIO_LOOK_ON)) {
             beside(column, "%s (within %s)", text, steps[i].within);
         } else {
-            beside(column, "%s %s%s", text, steps[i].target, steps[i].sides);
+            beside(column, "%s", text);
         }
+    }
+}
+
+static void show_settings(const struct scenario *s)
+{
+    json_t *settings = settings_json(s);
+    const char *key = NULL;
+    json_t *value = NULL;
+
+    json_object_foreach(settings, key, value)
+    {
+        char *dumped = json_dumps(value, JSON_ENCODE_ANY);
+        memory_need(dumped != NULL);
+        beside(printf("%-*s ", SETTING_WIDTH, key), "%s",
+               json_is_string(value) ? json_string_value(value) : dumped);
+        free(dumped);
+    }
+    json_decref(settings);
+}
+
+static void show_faults(const struct scenario *s)
+{
+    for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
+        beside(printf("%-8s ", e == s->faults ? "faults" : ""), "%s %s at %s for %s",
+               fault_word(e->fault), scenario_entries_whom(e), e->at, e->lasts);
     }
 }
 
@@ -249,10 +339,14 @@ int scenario_show(const struct scenario *s, bool json)
     }
     putchar('\n');
 
+    show_settings(s);
+    putchar('\n');
+
     show_steps("given", s->given, s->given_count);
     show_steps("when", s->when, s->when_count);
     show_steps("then", s->then, s->then_count);
     show_steps("finally", s->finally, s->finally_count);
+    show_faults(s);
     putchar('\n');
 
     if (s->table_count > 0) {

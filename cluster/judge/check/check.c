@@ -30,6 +30,12 @@ static bool has_phones(const struct topology *t)
     return !raft_only(t);
 }
 
+/* Otherwise a device that no fault moves is no case. */
+static bool goes_home(const struct topology *t)
+{
+    return t->policies.fallback != FALLBACK_MANUAL;
+}
+
 static bool has_cti_server(const struct topology *t)
 {
     return t->cti.on;
@@ -49,8 +55,8 @@ static const struct check invariants[] = {
     {"REG-4", "All replicas hold the same state at the same index", check_reg_4, never, always},
     {"REG-5", "A device that is gone leaves the registry and its node", check_reg_5, never,
      has_phones},
-    {"HOME-1", "Every idle device finds the first living member of its group", check_home_1, always,
-     has_phones},
+    {"HOME-1", "Every idle device finds the first living member of its group", check_home_1,
+     goes_home, has_phones},
     {"HOME-2", "A device leaves a healthy CallManager only to go home", check_home_2, never,
      has_phones},
     {"CALL-1", "Media of an established call never pauses", check_call_1, never, has_phones},

@@ -25,6 +25,9 @@
 #define UNDO_FAULTS                                                           \
     "A fault was never undone. In the next run, heal it and let the cluster " \
     "recover before the end."
+#define WAIT_LONGER                                                                            \
+    "The faults were undone, but the run ended too soon after that. In the next run, let the " \
+    "cluster recover before the end."
 
 struct telling {
     const struct judged *j;
@@ -349,8 +352,8 @@ static void tell_violation(struct telling *t)
     }
 
     if (is(t, "PROC-1")) {
-        t->advice = "Unless something else on this machine ended the process, keep the run and "
-                    "report a bug in rehome.";
+        t->advice = "Unless you changed the code, or something else on this machine ended the "
+                    "process, keep the run and report a bug in rehome.";
     } else if (lost_with_a_disk(t)) {
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
@@ -359,10 +362,12 @@ static void tell_violation(struct telling *t)
         t->advice = UNDO_FAULTS;
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
-                    "promises nothing. Otherwise keep the run and report a bug in rehome.";
+                    "promises nothing. Otherwise, unless you changed the code, keep the run and "
+                    "report a bug in rehome.";
     } else if (json_object_get(t->j->steps, "lesson") == NULL &&
-               json_object_get(t->j->steps, "raft_bug") == NULL) {
-        t->advice = "Unless the evidence shows a flaw of your site, keep "
+               json_object_get(t->j->steps, "raft_bug") == NULL &&
+               json_object_get(t->j->steps, "unready") == NULL) {
+        t->advice = "Unless you changed the code, or the evidence shows a flaw of your site, keep "
                     "the run and report a bug in rehome.";
     }
 }
@@ -403,8 +408,20 @@ static void tell_failure(struct telling *t)
 
 /* -- Runs that did not go as planned. -- */
 
+/* The results of the missed steps have the order of the list that the run has stored. */
+static const char *advice_of_step(const struct telling *t)
+{
+    size_t nth = 0;
+    for (const struct check_result *r = t->j->results; r < t->r; r++) {
+        nth += strcmp(r->id, CHECK_STEP) == 0;
+    }
+    return json_text_at(json_array_get(json_object_get(t->j->steps, "missed"), nth), "advice");
+}
+
 static void tell_step(struct telling *t)
 {
+    t->advice = advice_of_step(t);
+
     const int64_t at_us = t->r->example.at_us;
     json_text_add(t->text, "The step \"%s\" was given up", t->r->title);
     if (is_in_run(t, at_us)) {
@@ -421,7 +438,7 @@ static void tell_unhealed_outage(struct telling *t)
     json_text_add(t->text, "The run was ended during %s outage: %s.",
                   t->j->outage.total ? "a total" : "an", t->j->outage.clause);
     json_text_add(t->command, "rehome status");
-    t->advice = UNDO_FAULTS;
+    t->advice = site_faults_any_harms(&t->j->figures.effects.state) ? UNDO_FAULTS : WAIT_LONGER;
 }
 
 static void tell_doubt(struct telling *t)
@@ -460,6 +477,10 @@ static void tell_doubt(struct telling *t)
         t->advice = "A pass needs a fault under traffic: break something in the next run.";
     } else if (is(t, "LIVE-1") || is(t, "HOME-1")) {
         t->advice = "In the next run, undo the faults and wait until all phones are at home.";
+    } else if (is(t, "TCD-1")) {
+        t->advice = "In the next run, let calls reach an agent, and wait until they are over.";
+    } else if (is(t, "REG-1")) {
+        t->advice = "In the next run, let a phone register while the nodes have a quorum, as the step `register` does.";
     }
 }
 

@@ -85,14 +85,21 @@ static int refuse(json_t *settings, bool of_scenario, const char *complaints)
                          (int)strcspn(why, "\n"), why, hint);
 }
 
+/* The fields of a scenario that replace a setting of its topology. */
+static const struct {
+    const char *field, *setting;
+} shadows[] = {{"partition", "policies.partition"},
+               {"fickle_percent", "traffic.fickle_percent"},
+               {"snapshot_every", "raft.snapshot_every"},
+               {"snapshot_every", "raft.snapshot_keeps"}};
+
 /* Take out of the scenario what would contradict or override a setting. */
 static void make_way(const json_t *settings, json_t *tree)
 {
-    if (json_object_get(settings, "policies.partition") != NULL) {
-        json_object_del(tree, "partition");
-    }
-    if (json_object_get(settings, "traffic.fickle_percent") != NULL) {
-        json_object_del(tree, "fickle_percent");
+    for (size_t i = 0; i < sizeof shadows / sizeof shadows[0]; i++) {
+        if (json_object_get(settings, shadows[i].setting) != NULL) {
+            json_object_del(tree, shadows[i].field);
+        }
     }
     if (json_object_get(settings, "topology") != NULL) {
         json_object_del(tree, "site");
@@ -207,12 +214,24 @@ static int edit_exercise(struct variant *v, const json_t *topology_tree)
     return OUTCOME_DONE;
 }
 
-static int edit_topology(struct variant *v, const struct scenario *s, struct topology *ret)
+/* The scenario's `snapshot_every` has made way if only raft.snapshot_keeps is varied. It still holds,
+ * so it moves into the topology. */
+static void keep_snapshots(const struct variant *v, const json_t *written, json_t *topology_tree)
+{
+    const char *every = json_text_at(written, "snapshot_every");
+    if (every[0] != '\0' && json_object_get(v->scenario_tree, "snapshot_every") == NULL) {
+        (void)setting_apply(topology_tree, "raft.snapshot_every", every);
+    }
+}
+
+static int edit_topology(struct variant *v, const json_t *written, const struct scenario *s,
+                         struct topology *ret)
 {
     char *original = NULL;
     TRY(read_topology(s, ret, &original));
     json_t *tree = yaml_edit_parse(original);
     free(original);
+    keep_snapshots(v, written, tree);
 
     int code = refuse_short_names(v->settings, ret);
     if (code == OUTCOME_DONE) {
@@ -301,7 +320,7 @@ int variant_make(struct variant *v, const json_t *tree, enum experiment_formula 
     v->is_exercise = scenario_is_exercise(s);
 
     struct topology *t = memory_new(1, sizeof *t);
-    const int code = edit_topology(v, s, t);
+    const int code = edit_topology(v, tree, s, t);
     if (code == OUTCOME_DONE) {
         describe(v, s, t);
         v->predicted = formula_predict(formula, s, t);

@@ -1,0 +1,121 @@
+#!/usr/bin/env bats
+# A user's own scenario file: its defaults, what cannot work in it, and that its run ends decided.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    SMALL=$PWD/deploy/topologies/small.yaml
+    cd "$BATS_TEST_TMPDIR" || return
+}
+
+# file LINE...: write mine.yaml.
+file() { printf '%s\n' "$@" >mine.yaml; }
+play() { "$REHOME" scenario run ./mine.yaml --backend sim "$@"; }
+
+# site CALLS: the line of a small site with so many agent calls a second, and no others.
+site() {
+    echo "site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 10, gateways: 1, agents: 2," \
+        "agent_calls_per_second: $1, phone_calls_per_second: 0${2:+, $2}}"
+}
+
+CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
+
+# bats test_tags=computes
+@test "own files: no default stops the calls that a later step waits for, and show prints the defaults" {
+    file "$(site 1)" "$CRASH"
+    "$REHOME" scenario show ./mine.yaml --json | jq_true '.then[0].step == "traffic_off" and .settings.writes == 5'
+
+    echo 'finally: [{step: routed, within: 10s, text: calls are routed again}]' >>mine.yaml
+    "$REHOME" scenario show ./mine.yaml --json | jq_true '[.then[].step] == ["look_on"]'
+    run -0 play --quiet
+
+    file 'servers: 3' 'when: [{step: break, target: S2, how: hang}]'
+    run -0 "$REHOME" scenario show ./mine.yaml
+    [[ "$output" =~ raft.pre_vote\ +false.*raft_latency\ +10ms.*"S1 is elected".*"break S2, how: hang" ]]
+}
+
+# bats test_tags=computes
+@test "own files: restart skips what the site lacks, and a step that needs it does not pass" {
+    file "$(site 0)" 'when: [{step: restart, within: 20s, text: every server restarts}]'
+    run -0 play --quiet
+
+    file "$(site 0)" 'when: [{step: routed, within: 1s, text: a call}]'
+    run -3 play
+    [[ "$output" == *"warning: the step \`routed\`"*"no caller dials an agent"*"Leave the step out"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: on a site, a change of the members is over before the next step" {
+    file 'topology: classroom' 'when: [{step: remove, target: pub}, {step: add, target: pub}, {step: remove, target: pub}, {step: add, target: pub}]'
+    run -0 play
+    [[ "$output" == *"pub is a spare"*"pub is a voter"*"pub is a spare"*"pub is a voter"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: a latency that leaves no leader is named before the run, and asks for no bug report" {
+    file "$(site 1 'sip_phones: 4')" 'link_latency: 200ms' "$CRASH"
+    run -78 play --quiet
+    [[ "$output" == *"link_latency 200ms"*"raft.election_timeout"* ]]
+
+    echo 'given: [{step: quorum, within: 20s, text: ready}]' >>mine.yaml
+    run -3 play
+    [[ "$output" == *"warning: with link_latency 200ms"*"lower \`link_latency\`"* && "$output" != *"report a bug"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: a PG on a node without a CallManager is named" {
+    sed -e '/name: pub,/s/callmanager, //' -e '/name: pgb,/s/ctimanager: [a-z0-9]*/ctimanager: pub/' "$SMALL" >site.yaml
+    run -0 "$REHOME" topology check site.yaml
+    [[ "$output" == *"pgb can never become active"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: HOME-1 is not required where no phone goes home by itself" {
+    { cat "$SMALL"; echo 'policies: {fallback: manual}'; } >site.yaml
+    file 'topology: site.yaml' 'faults: [{at: 0s, for: 3s, fault: crash, target: "pg:active"}]'
+    play --quiet --json | jq_true '.verdict == "pass" and any(.checks[]; .id == "HOME-1" and .verdict != "pass")'
+}
+
+# bats test_tags=computes
+@test "own files: a run goes on until its checks can judge, but not during a fault" {
+    file "$(site 1)" 'when: [{step: break, target: sub1}, {step: break, target: sub2}]' 'then: [{step: look_on, within: 20s, text: no service}]'
+    cp mine.yaml head.yaml
+
+    echo 'finally: [{step: heal}]' >>mine.yaml
+    run -0 play
+    [[ "$output" == *"the run went on until its checks had something to judge"* ]]
+
+    # An action ends the run on purpose.
+    { cat head.yaml; echo 'actions: [{at: 15s, step: heal}, {at: 15.001s, step: end}]'; } >mine.yaml
+    run -3 play --quiet
+    [[ "$output" == *"The faults were undone"* && "$output" != *"never undone"* ]]
+
+    { cat head.yaml; echo 'finally: [{step: traffic_off, within: 1s, text: the end}]'; } >mine.yaml
+    run -1 play --quiet
+    [[ "$output" == *"A fault was never undone"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: on a site with rare calls, the run waits for one" {
+    file "$(site 0.02)" "$CRASH"
+    play --quiet --json | jq_true '.verdict == "pass" and .ledger.calls > 0'
+}
+
+# bats test_tags=computes
+@test "own files: a skipped fault gives its true reason" {
+    file "$(site 1)" 'given: [{step: healthy, within: 30s, text: ready}, {step: look_on, within: 20s, text: calls end}]' \
+        'faults: [{at: 0s, for: 1s, fault: crash, target: icma, wipe: true}]'
+    run -3 play --quiet
+    [[ "$output" == *"icma holds the only copy of a call record"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: --vary wins over the file's snapshot_every" {
+    file 'topology: classroom' 'writes: 20' 'snapshot_every: 8' 'faults: [{at: 0s, for: 2s, fault: crash, target: follower}]' \
+        'sweep: {figures: [snapshots_installed], trials: 1}'
+    for setting in raft.snapshot_every=8,5000 raft.snapshot_keeps=8,5000; do
+        "$REHOME" sweep ./mine.yaml --vary "$setting" --jobs 1 --quiet --json | jq_true '[.rows[].figures.snapshots_installed.mean] == [1, 0]'
+    done
+}
