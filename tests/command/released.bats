@@ -205,6 +205,15 @@ keeps_verdict() { # RELEASE
     keeps_verdict "$LAST"
 }
 
+@test "a run of 1.5.0 keeps the way of reading that it had" {
+    unpack 6578357d
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" scenario run 1 --backend sim --topology small --report new --quiet
+
+    "$REHOME" report "$(readlink -f "$REHOME_HOME"/runs/2* | head -1)" --against new -o both.html
+    [[ "$(grep -o 'raft.reads.*' both.html | sed 's/<[^>]*>/ /g')" =~ ^raft.reads\ +entry\ +index ]]
+}
+
 # bats test_tags=full
 @test "a recorded run of each earlier release keeps its verdict, and can be inspected and reported" {
     for release in $EARLIER; do keeps_verdict "$release"; done
@@ -337,10 +346,9 @@ reads_results() { # RELEASE
     [[ "$stored" == *controller_without_partner* ]]
     [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
 
-    sha256sum "$files"/campaign/seed-?.json >"$BATS_TEST_TMPDIR/sums"
-    run -0 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --json
-    [ "$(jq .passed <<<"$output")" = 2 ]
-    sha256sum --check "$BATS_TEST_TMPDIR/sums"
+    # The campaign goes on in its folder. Another build has played its seeds, so it begins with the first.
+    run -75 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --stop-after 1ms --json
+    jq_true '.played == 1 and .passed == 1' <<<"$output"
 }
 
 @test "the campaign and the impact result of the last release are read" {
