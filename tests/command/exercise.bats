@@ -132,11 +132,19 @@ refused() {
     file 'servers: 3' 'reads: 50' 'writes: 20' 'when:' '  - {step: lead, target: S2}' '  - {step: look_on, within: 300ms}' \
         '  - {step: lead, target: S3}' '  - {step: look_on, within: 300ms}' '  - {step: lead, target: S1}'
     passes
-    jq_true '[.raft.elections[].candidate] == ["S1", "S2", "S3", "S1"]' <<<"$output"
+    jq_true '[.raft.elections[].candidate] == ["S2", "S3", "S1"]' <<<"$output"
 
     file 'logs: [{node: S1, terms: [1]}, {node: S2, terms: [1, 2]}, {node: S3, terms: [1, 2]}]' 'when: [{step: lead, target: S1}]'
     passes
     jq_true '.raft.logs[0].state == "leader"' <<<"$output"
+}
+
+# bats test_tags=computes
+@test "exercise: slow links lose no election that the file names" {
+    file 'servers: 3' 'link_latency: 40ms' 'when:' '  - {step: time_out, target: S1}' '  - {step: break, target: S1}' '  - {step: break, target: S2}' \
+        '  - {step: heal, target: S2}' '  - {step: time_out, target: S3}'
+    passes
+    jq_true '[.raft.elections[] | [.candidate, .won, .by]] == [["S1", true, "step"], ["S3", true, "step"]]' <<<"$output"
 }
 
 # bats test_tags=main

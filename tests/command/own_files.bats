@@ -88,7 +88,7 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
     [[ "$output" == *"the run went on until its checks had something to judge"* ]]
 
     # An action ends the run on purpose.
-    { cat head.yaml; echo 'actions: [{at: 15s, step: heal}, {at: 15.001s, step: end}]'; } >mine.yaml
+    { cat head.yaml; echo 'actions: [{at: 15s, step: heal}, {at: 15s, step: end}]'; } >mine.yaml
     run -3 play --quiet
     [[ "$output" == *"The faults were undone"* && "$output" != *"never undone"* ]]
 

@@ -9,7 +9,7 @@ static void warn_of_lack(const struct topology *t, const struct scenario_step *s
     for (uint32_t i = 0; i < n; i++) {
         const char *lack = scenario_steps_lack(&steps[i], t);
         if (lack != NULL) {
-            outcome_progress("warning: the step `%s` will probably not end, because %s",
+            outcome_progress("warning: the step `%s` has nothing to wait for, because %s",
                              scenario_steps_word(&steps[i]), lack);
         }
     }

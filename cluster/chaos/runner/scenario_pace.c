@@ -15,14 +15,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#define POLL_MS         5
-#define SIMULATED_SYNCS 10000  /* us for the disks of a candidate and a voter */
-#define REAL_SYNCS      60000  /* the same on real disks */
-#define STEADY_US       200000 /* so long must the servers have been settled */
-#define PATIENCE_UNITS  64     /* of raft_timers_unit, for what is bound to come */
-#define PATIENCE_TRIPS  1000   /* and round trips: a long log is repaired one entry at a time */
-#define ORDER_MS        200
-#define TRANSFER_MS     5000
+#define POLL_MS           5
+#define SIMULATED_SYNCS   10000  /* us for the disks of a candidate and a voter */
+#define REAL_SYNCS        60000  /* the same on real disks */
+#define STEADY_US         200000 /* so long must the servers have been settled */
+#define PATIENCE_UNITS    64     /* of raft_timers_unit, for what is bound to come */
+#define PATIENCE_TRIPS    1000   /* and round trips: a long log is repaired one entry at a time */
+#define CONNECT_LATENCIES 6      /* one-way trips of a handshake */
+#define ORDER_MS          200
+#define TRANSFER_MS       5000
 
 static int64_t now_us(const struct scenario_step_state *st)
 {
@@ -64,6 +65,17 @@ static int64_t long_patience_us(const struct scenario_step_state *st)
 static void pass_us(const struct scenario_step_state *st, int64_t us)
 {
     st->ops->pass_until(st->ops->context, now_us(st) + max(us, 1));
+}
+
+/* A request for a vote is lost if the candidate's connection is not open yet. */
+static void await_connections(const struct scenario_step_state *st)
+{
+    const struct scenario *s = st->scenario;
+    const int64_t link_us =
+        max(scenario_entries_us(s->link_latency), 0) + max(scenario_entries_us(s->link_jitter), 0);
+    if (st->pace.timers_held && link_us > 0) {
+        pass_us(st, CONNECT_LATENCIES * link_us);
+    }
 }
 
 /* Returns whether the condition holds, which it may do at once. */
@@ -321,6 +333,7 @@ void scenario_pace_init(struct scenario_step_state *st)
     const bool may_hold = is_on && st->ops->world != NULL && st->scenario->lesson == 0;
     st->pace =
         (struct scenario_pace){.is_on = is_on, .may_hold = may_hold, .timers_held = may_hold};
+    await_connections(st);
 }
 
 void scenario_pace_end(struct scenario_step_state *st)
@@ -488,6 +501,10 @@ int scenario_pace_finish(struct scenario_step_state *st, const struct scenario_s
         pace->is_restless = pace->is_restless || effect != SCENARIO_EFFECT_FAULT;
         pass_us(st, head_start_us(st, own, next));
         return OUTCOME_DONE;
+    }
+
+    if (step->step == SCENARIO_HEAL) {
+        await_connections(st);
     }
 
     pace->owed = SCENARIO_EFFECT_NONE;

@@ -123,7 +123,7 @@ enum scenario_effect {
       "like `pg_moved` if the fault hit the active side or its CTI Manager's node, otherwise "     \
       "like `pg_back`; skipped if it hit both sides")                                              \
     X(PG_NONE, pg_none, NOTHING, CONDITION, 0, 0, "wait until no PG side is active")               \
-    X(PAIRED, paired, NOTHING, CONDITION, 0, 0,                                                    \
+    X(PAIRED, paired, PG, CONDITION, 0, 0,                                                         \
       "wait until the PG sides see each other, and each its CTI Manager and the controller")       \
     X(REST, rest, AGENTS, CONDITION, SCENARIO_FIELD_COUNT, 0,                                      \
       "make `count` simulated agents not ready, at most 64; an agent in a call finishes that "     \
@@ -154,7 +154,7 @@ enum scenario_effect {
     X(HEAL, heal, NOTHING, LOGS, 0, SCENARIO_FIELDS_HEAL,                                          \
       "undo all faults of this scenario, or only those that match the given `target`, `how` or "   \
       "`sides`")                                                                                   \
-    X(PHONES_HOME, phones_home, NOTHING, CONDITION, 0, 0,                                          \
+    X(PHONES_HOME, phones_home, PHONES, CONDITION, 0, 0,                                           \
       "wait until every simulated phone is at the first running node of its group; at the time "   \
       "limit, phones in a call are excused")                                                       \
     X(HOME, home, NOTHING, CONDITION, 0, 0,                                                        \

@@ -50,6 +50,7 @@ static struct raft_story_election *add(struct raft_story *s, struct raft_story_e
 
     election.ordered = election.ordered || proc_set_has(s->ordered, election.candidate);
     s->ordered &= ~proc_set_of(election.candidate);
+    s->have_stood |= proc_set_of(election.candidate);
     s->elections[s->elections_n] = election;
     return &s->elections[s->elections_n++];
 }
@@ -216,8 +217,19 @@ static void take_state(struct raft_story *s, const struct event *e)
     }
 }
 
+static void take_deaths(struct raft_story *s, const struct site_state *site)
+{
+    PROC_SET_EACH (id, s->have_stood) {
+        if (!site->procs[id.v].life.runs) {
+            s->have_stood &= ~proc_set_of(id);
+            end_attempts(s, id, RAFT_STORY_DIED);
+        }
+    }
+}
+
 void raft_story_take(struct raft_story *s, const struct site_state *site, const struct event *e)
 {
+    take_deaths(s, site);
     if (e->proc.v > NODES_MAX || e->peer.v > NODES_MAX) {
         return;
     }
@@ -239,8 +251,6 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
         take_truncation(s, e);
     } else if (e->kind == EVENT_RAFT_LOG) {
         take_commit(s, e);
-    } else if (e->kind == EVENT_FAULT && !site->procs[e->proc.v].life.runs) {
-        end_attempts(s, e->proc, RAFT_STORY_DIED);
     }
 }
 

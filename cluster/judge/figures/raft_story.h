@@ -50,8 +50,9 @@ struct raft_story {
     struct request requests[RAFT_STORY_REQUESTS_MAX];
     struct raft_story_loss losses[RAFT_STORY_LOSSES_MAX];
     uint32_t elections_n, requests_n, losses_n;
-    bool is_cut;      /* a table was full */
-    uint64_t ordered; /* the nodes that were told to stand, and have not asked yet */
+    bool is_cut;         /* a table was full */
+    uint64_t ordered;    /* the nodes that were told to stand, and have not asked yet */
+    uint64_t have_stood; /* since their last start */
 
     struct raft_logs_terms committed;
     struct raft_logs logs;

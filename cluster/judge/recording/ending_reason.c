@@ -476,11 +476,14 @@ static void tell_doubt(struct telling *t)
     if (t->j->figures.effects.n == 0) {
         t->advice = "A pass needs a fault under traffic: break something in the next run.";
     } else if (is(t, "LIVE-1") || is(t, "HOME-1")) {
-        t->advice = "In the next run, undo the faults and wait until all phones are at home.";
+        t->advice = site_faults_any_harms(&t->j->figures.effects.state)
+                        ? "In the next run, undo the faults and wait until all phones are at home."
+                        : "In the next run, wait until all phones are at home.";
     } else if (is(t, "TCD-1")) {
         t->advice = "In the next run, let calls reach an agent, and wait until they are over.";
     } else if (is(t, "REG-1")) {
-        t->advice = "In the next run, let a phone register while the nodes have a quorum, as the step `register` does.";
+        t->advice = "In the next run, let a phone register while the nodes have a quorum, as the "
+                    "step `register` does.";
     }
 }
 
