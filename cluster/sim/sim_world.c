@@ -330,6 +330,14 @@ bool sim_world_workload(struct sim_world *w, struct workload_plan plan)
 
 void sim_world_finish(struct sim_world *w)
 {
+    /* A heal in the last microsecond would seem to have come after the end of the run. */
+    const int64_t now_us = sim_world_now(w);
+    PROC_SET_EACH (id, proc_set_all(w->config.topology)) {
+        if (w->healed_us[id.v] == now_us && now_us > 0) {
+            sim_world_run(w, now_us + 1);
+        }
+    }
+
     sim_probe_end(&w->probe);
     for (uint16_t v = 1; v <= w->config.topology->procs_n; v++) {
         if (w->config.topology->procs[v - 1].kind == PROC_FLEET && sim_proc_alive(w->procs[v])) {

@@ -40,7 +40,8 @@ static void trace_unless_repeat(const struct replica *r, struct replica_ballot *
         now - last->at < (uint64_t)REPLICA_REPEAT_ELECTIONS * r->raft.election_timeout;
     *last = (struct replica_ballot){asked->term, asked->pre_vote, e->value, now};
 
-    /* While the timers are held, each request is a step of an exercise, and belongs in its answer. */
+    /* While the timers are held, each request is a step of an exercise, and belongs in its
+     * answer. */
     if (repeat && !replica_timers_held(r)) {
         return;
     }

@@ -90,7 +90,7 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
     # An action ends the run on purpose.
     { cat head.yaml; echo 'actions: [{at: 15s, step: heal}, {at: 15s, step: end}]'; } >mine.yaml
     run -3 play --quiet
-    [[ "$output" == *"The faults were undone"* && "$output" != *"never undone"* ]]
+    [[ "$output" == *"the run ended"* && "$output" != *"never undone"* ]]
 
     { cat head.yaml; echo 'finally: [{step: traffic_off, within: 1s, text: the end}]'; } >mine.yaml
     run -1 play --quiet

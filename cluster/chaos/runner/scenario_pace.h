@@ -6,8 +6,8 @@
  * for the ballot or the replication that it has begun. There are two exceptions.
  *
  *   - Two faults in a row happen together, and so do two `time_out`, or two steps on messages.
- *   - A step that keeps its own time, such as `look_on`, or that acts on messages in flight, such as
- *     `drop`, begins at once.
+ *   - A step that keeps its own time, such as `look_on`, or that acts on messages in flight,
+ *     such as `drop`, begins at once.
  *
  * A step without an effect, such as a local read, does not count as the next one.
  *

@@ -118,8 +118,8 @@ static const char *number_of(const struct scenario_step_state *st, const struct 
     return scenario_write_number(t);
 }
 
-/* By the time of the answer, an exercise would have no message left to drop. A write without a value
- * waits only while that costs nothing, because the timers are held. */
+/* By the time of the answer, an exercise would have no message left to drop. A write without a
+ * value waits only while that costs nothing, because the timers are held. */
 static bool awaits_answer(const struct scenario_step_state *st, const struct scenario_step *step)
 {
     const enum scenario_effect next = scenario_pace_next_effect(st);

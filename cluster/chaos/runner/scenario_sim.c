@@ -542,8 +542,8 @@ static int play_actions(struct scenario_sim *s)
     return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
 }
 
-/* Whether the seed draws only the election timeouts. An exercise then has the same history for every
- * seed, until a timer expires. A file that measures something needs all of its chance. */
+/* Whether the seed draws only the election timeouts. An exercise then has the same history for
+ * every seed, until a timer expires. A file that measures something needs all of its chance. */
 static bool has_one_answer(const struct scenario_sim *sim)
 {
     const struct scenario *s = sim->options->scenario;

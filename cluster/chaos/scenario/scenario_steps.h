@@ -1,5 +1,5 @@
-/* scenario_steps: the steps and actions of a scenario file: their schema, their validation, and what
- * the table SCENARIO_STEP_MAP says about each. */
+/* scenario_steps: the steps and actions of a scenario file: their schema, their validation, and
+ * what the table SCENARIO_STEP_MAP says about each. */
 #ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_STEPS_H
 #define CLUSTER_CHAOS_SCENARIO_SCENARIO_STEPS_H
 

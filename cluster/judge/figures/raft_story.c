@@ -33,7 +33,9 @@ static void end_attempts(struct raft_story *s, struct proc_id candidate, enum ra
     for (uint32_t i = s->elections_n; i-- > 0;) {
         struct raft_story_election *one = &s->elections[i];
         if (proc_id_eq(one->candidate, candidate)) {
-            one->end = one->end == RAFT_STORY_STANDS ? end : one->end;
+            if (one->end == RAFT_STORY_STANDS) {
+                one->end = end;
+            }
             return; /* this one has ended those before it */
         }
     }

@@ -365,8 +365,9 @@ static void add_step(json_t *rows, struct telling stretch, const json_t *step_or
     int width = 0;
     for (size_t i = 0; i < json_array_size(stretch.rows); i++) {
         const json_t *row = json_array_get(stretch.rows, i);
-        width =
-            *json_text_at(row, "label") != '\0' ? (int)strlen(json_text_at(row, "label")) : width;
+        if (json_text_at(row, "label")[0] != '\0') {
+            width = (int)strlen(json_text_at(row, "label")); /* also for the details below it */
+        }
         add_row(rows, json_string(""),
                 json_sprintf("  %-*s  %s", width, json_text_at(row, "label"),
                              json_text_at(row, "text")));

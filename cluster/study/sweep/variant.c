@@ -214,8 +214,8 @@ static int edit_exercise(struct variant *v, const json_t *topology_tree)
     return OUTCOME_DONE;
 }
 
-/* The scenario's `snapshot_every` has made way if only raft.snapshot_keeps is varied. It still holds,
- * so it moves into the topology. */
+/* The scenario's `snapshot_every` has made way if only raft.snapshot_keeps is varied. It still
+ * holds, so it moves into the topology. */
 static void keep_snapshots(const struct variant *v, const json_t *written, json_t *topology_tree)
 {
     const char *every = json_text_at(written, "snapshot_every");
