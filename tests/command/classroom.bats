@@ -178,7 +178,7 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
     serve --sim tests/sim/exercises/figure-7.yaml
     orders 200 act '{"after_us": 300000, "action": {"step": "write", "target": "b"}}'
     orders 200 save '{}'
-    jq_true '.verdict == "pass" and (.ending.raft[0].rows[0].text | startswith("f loses"))' "$body"
+    jq_true '.verdict == "pass" and any(.ending.raft[0].rows[]; .text | test("term 8  f loses"))' "$body"
 
     grep -q 'step: write' "$REHOME_HOME/runs/latest/scenario.yaml"
     [ "$("$REHOME" sim --scenario "$REHOME_HOME/runs/latest/scenario.yaml" --json --quiet | jq .digest)" = "$(jq .digest "$body")" ]

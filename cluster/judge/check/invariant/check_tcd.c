@@ -17,17 +17,20 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
                      "the site has no agents and no dialled numbers, and so no call records");
         return;
     }
-
-    /* On a site with callers of its own, a run without them has missed what it is to test. */
-    if (!l->blind && !l->owes && h->topology->traffic.agent_calls_mps == 0) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY,
-                     "no call had an agent or a dialled number, so no record is due");
-        return;
-    }
     if (!l->conclusive) {
         cases_excuse(&ret->cases, l->cases.judged + cases_excused(&l->cases), l->why_not);
         ret->blind = l->blind;
+
+        /* Without callers, no run of this site can be expected to have a record. */
+        ret->must = ret->must && (l->blind || h->topology->traffic.agent_calls_mps > 0);
         check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
+        return;
+    }
+
+    /* On a site with callers of its own, a run without them has missed what it is to test. */
+    if (!l->owes && h->topology->traffic.agent_calls_mps == 0) {
+        check_report(ret, VERDICT_DOES_NOT_APPLY,
+                     "no call had an agent or a dialled number, so no record is due");
         return;
     }
 
