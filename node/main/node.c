@@ -4,6 +4,7 @@
 
 #include "node/base/design.h"
 #include "node/base/memory.h"
+#include "node/base/oldest_peer.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
@@ -46,6 +47,7 @@ struct program {
     char folder[FOLDER_LEN]; /* of the Raft log, inside state_dir */
     bool joined;             /* the marker file JOINED exists */
     bool abstains;           /* the marker file WIPED_ABSTAINS_FILE exists */
+    bool met_old_peer;       /* the log has said so; the peer dials again and again */
     struct registry_era era;
     uv_prepare_t prepare;
     struct replica_watch watch;
@@ -83,6 +85,13 @@ static void on_refused(void *context, enum err why)
 {
     struct program *p = context;
     driver_refused(p->driver, why);
+
+    if (why == ERR_VERSION && !p->met_old_peer) {
+        p->met_old_peer = true;
+        log_line(LOG_ERROR, "event=raft_old_peer action=refused reason=\"a node of a release "
+                            "before " OLDEST_PEER " cannot run with this one\"");
+        log_next(OLDEST_PEER_ADVICE);
+    }
 }
 
 /* A host that was set up by hand has no id of its cluster, so only the other nodes can tell that
@@ -141,8 +150,8 @@ static void log_recovery_advice(const struct program *p, uint32_t nodes)
                  "empty node; first check that they are all up and current: rehome raft\" "
                  "otherwise=\"if most voters have lost theirs: rehome raft recover NODE\"");
     } else {
-        log_line(LOG_ERROR, "event=raft_alone copy=\"none: without its log the node begins with no "
-                            "forwards and no configuration of its own\"");
+        log_line(LOG_ERROR, "event=raft_alone copy=\"none: only a backup brings the forwards and "
+                            "settings back: rehome raft restore FILE\"");
     }
 
     /* The new marker tells the next start that the node has forgotten its promises. */
@@ -177,32 +186,14 @@ static void note_caught_up(struct program *p)
     }
 }
 
-/* The command may remove the marker. An error of the disk is no proof of that. */
+/* On hosts that were set up by hand, an operator removes the marker in place of a recovery. An
+ * error of the disk is no proof of that. */
 static void note_released(struct program *p)
 {
     if (p->abstains && !state_marker_exists(p->state_dir, WIPED_ABSTAINS_FILE) && errno == ENOENT) {
         p->abstains = false;
         replica_rejoin_release(&p->node->member.replica, "an operator lets it vote");
         log_line(LOG_WARN, "event=raft_majority_lost action=\"votes without its log\"");
-    }
-}
-
-/* The command may also name the nodes for which this one may vote, and change its mind. */
-static void note_trusted(struct program *p)
-{
-    if (!p->abstains) {
-        return;
-    }
-
-    char path[WHOLE_FILE_PATH_LEN];
-    char *text = NULL;
-    size_t length = 0;
-    snprintf(path, sizeof path, "%s/" WIPED_TRUSTS_FILE, p->state_dir);
-    const bool named = whole_file_read(path, &text, &length) == ERR_OK;
-
-    replica_rejoin_trust(&p->node->member.replica, named ? strtoull(text, NULL, 10) : 0);
-    if (named) {
-        free(text);
     }
 }
 
@@ -227,7 +218,6 @@ static void before_end_of_turn(uv_prepare_t *handle)
         node_poll(p->node, now);
         note_caught_up(p);
         note_released(p);
-        note_trusted(p);
         watch_raft(p, now);
     }
 
@@ -275,10 +265,6 @@ static int prepare_folder(struct program *p, const struct main_options *options,
     }
 
     p->state_dir = options->state_dir;
-    if (state_marker_exists(p->state_dir, WIPED_TRUSTS_FILE)) {
-        state_marker_clear(p->state_dir, WIPED_TRUSTS_FILE);
-    }
-
     TRY(node_state_prepare(options, p->folder, ret_starts, &p->era));
     p->joined = state_marker_exists(options->state_dir, JOINED);
 

@@ -327,14 +327,11 @@ only_live_1() {
 }
 
 @test "a lesson needs no phone to move, but any other scenario does" {
-    # Without a fall-back, HOME-1 has no case even if all phones end at home.
-    lesson=$PWD/lesson.yaml
-    { cat "$BATS_TEST_DIRNAME/../../deploy/topologies/classroom.yaml" && echo 'policies: {fallback: manual}'; } >site.yaml
-    sed "s|^topology: .*|topology: $PWD/site.yaml|" "$BATS_TEST_DIRNAME/classroom/election-1.0.0.yaml" >"$lesson"
-    "$REHOME" sim --scenario "$lesson" --print | grep -v '^lesson:' >plain.yaml
-    echo 'actions: [{step: end, at: 4s}]' >>plain.yaml
-    "$REHOME" sim --scenario plain.yaml --json | jq_true '.verdict == "inconclusive"'
-    "$REHOME" sim --scenario "$lesson" --json | jq_true '.verdict == "pass"'
+    # The run ends before any phone can have left its server, so HOME-1 has no case.
+    printf '%s\n' 'topology: classroom' 'actions: [{at: 3s, step: break, target: "phones:callmanager"}, {at: 3s, step: end}]' >plain.yaml
+    { cat plain.yaml && echo 'lesson: 2'; } >lesson.yaml
+    "$REHOME" scenario run ./plain.yaml --backend sim --json | jq_true '.verdict == "inconclusive" and any(.ending.reasons[]; .check == "HOME-1")'
+    "$REHOME" sim --scenario ./lesson.yaml --json | jq_true '.verdict == "pass"'
 }
 
 @test "the file of a chaos run may skip faults as the run may, until it is renamed" {
