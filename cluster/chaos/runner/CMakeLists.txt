@@ -8,13 +8,16 @@ rehome_library(runner
         nemesis.c
         policies.c
         pool.c
+        scenario_advice.c
         scenario_break.c
+        scenario_epilogue.c
         scenario_lesson.c
         scenario_live.c
         scenario_order.c
         scenario_overtime.c
         scenario_pace.c
         scenario_phases.c
+        scenario_reach.c
         scenario_request.c
         scenario_run.c
         scenario_sim.c

@@ -20,6 +20,9 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
     if (!l->conclusive) {
         cases_excuse(&ret->cases, l->cases.judged + cases_excused(&l->cases), l->why_not);
         ret->blind = l->blind;
+
+        /* Without callers, no run of this site can be expected to have a record. */
+        ret->must = ret->must && (l->blind || h->topology->traffic.agent_calls_mps > 0);
         check_report(ret, VERDICT_INCONCLUSIVE, "%s", l->why_not);
         return;
     }
