@@ -9,6 +9,7 @@ rehome_library(recording
         ending_programs.c
         ending_raft.c
         ending_reason.c
+        event_choice.c
         exercised_json.c
         jepsen.c
         jepsen_forwards.c
@@ -35,6 +36,7 @@ rehome_library(recording
         old_writes.c
         run_figures.c
         run_settings.c
+        run_survey.c
         run_tables.c
         runfile.c
         runfile_topology.c
@@ -56,6 +58,7 @@ rehome_library(recording
 
 rehome_test(line USES recording good_files)
 rehome_test(runfile USES recording good_files)
+rehome_test(looks USES recording good_files)
 rehome_test(external_faults USES recording good_files)
 rehome_test(life_clocks USES recording good_files)
 rehome_test(replay USES recording good_run)
