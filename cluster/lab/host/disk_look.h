@@ -16,8 +16,7 @@ struct disk_look {
     struct identity stamp; /* of the folder; that of its log, if only that is foreign */
     bool only_log_foreign;
     bool log_in_place, log_aside;
-    bool
-        log_gone; /* the node has voted, but has no log: it refuses to start, and tells what to do */
+    bool log_gone;       /* the node has voted, but has no log, so its daemon refuses to start */
     bool events_evicted; /* by disk_witness_evict, while the folder lay with another process */
 
     char mark[START_MARK_LEN];

@@ -115,7 +115,7 @@ static int admit_some(const struct cluster *c, const struct cluster_status *s,
         return OUTCOME_DONE;
     }
 
-    /* Copying the logs takes long on other machines, and those that answer are known to be sound. */
+    /* Copying the logs takes long on other machines, and a node that answers has a sound one. */
     const uint64_t up = in_state(s, nodes, CLUSTER_STATUS_UP);
     if (members_majority(s->members, up & ~without)) {
         return OUTCOME_DONE;

@@ -13,9 +13,9 @@
  *
  * A forward or a setting is judged by the same search, as a plain register with WRITE and READ. A
  * WRITE of 0 is a deletion. Deletions without an answer are all alike, so the search only counts
- * them, and applies one when a READ needs it. A WRITE is spent once every READ of its content has been
- * called. It is then best placed just before another WRITE, with those reads, so the search tries no
- * other order of spent writes. */
+ * them, and applies one when a READ needs it. A WRITE is spent once every READ of its content has
+ * been called. It is then best placed just before another WRITE, with those reads, so the search
+ * tries no other order of spent writes. */
 #ifndef CLUSTER_JUDGE_CHECK_INVARIANT_LINEAR_H
 #define CLUSTER_JUDGE_CHECK_INVARIANT_LINEAR_H
 
