@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/scenario_sim.h"
 
 #include "cluster/chaos/runner/link_delay.h"
+#include "cluster/chaos/runner/scenario_epilogue.h"
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
@@ -29,13 +30,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SURVEY_MS  500
-#define STEP_MS    1  /* virtual time advances in such steps while a query waits for answers */
-#define DELAY_MIN  60 /* network delay, in microseconds */
-#define DELAY_MAX  300
-#define BEGIN_MS   1
-#define REDIAL_US  1000
-#define CONNECT_MS 5 /* by then, servers that start together are connected */
+#define SURVEY_MS       500
+#define STEP_MS         1  /* virtual time advances in such steps while a query waits for answers */
+#define DELAY_MIN       60 /* network delay, in microseconds */
+#define DELAY_MAX       300
+#define BEGIN_MS        1
+#define REDIAL_US       1000
+#define ONE_ANSWER_SEED 1
+#define CONNECT_MS      5 /* by then, servers that start together are connected */
 
 struct scenario_sim {
     const struct scenario_sim_options *options;
@@ -53,7 +55,9 @@ struct scenario_sim {
     /* The steps may run the world up to this time; the first action follows it. A step that asks
      * for more is interrupted. Until it has returned, only its own clock goes on. */
     int64_t steps_until_us;
-    int64_t overtime_us; /* > 0: the steps are interrupted */
+    int64_t overtime_us;               /* > 0: the steps are interrupted */
+    bool may_run_on;                   /* an epilogue may still be played, in a second run */
+    struct scenario_epilogue epilogue; /* that the checks ask for */
 };
 
 /* Whether the steps may run the world up to `us`. If not, it runs as far as they may. */
@@ -235,7 +239,7 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
         *ret_t0_us = sim_world_now(s->world);
         return OUTCOME_DONE;
     }
-    return outcome_error(OUTCOME_NO, NULL, "%s cannot be broken like that now", f->whom);
+    return outcome_error(OUTCOME_NO, NULL, "%s %s", f->whom, sim_world_obstacle(s->world, &fault));
 }
 
 static int undo(void *context, const struct scenario_fault *f)
@@ -248,10 +252,11 @@ static int undo(void *context, const struct scenario_fault *f)
 
     sim_world_heal(s->world, &fault);
 
-    /* The next step of an exercise counts on this server, and the others may not dial it for as
-     * long as an election timeout. */
-    if (raft_only(&s->cluster.topology) && s->options->scenario->exact) {
-        sim_net_redial(sim_world_net(s->world), f->target, REDIAL_US);
+    /* The next step of an exercise counts on the healed links, which TCP may leave unused for
+     * longer than an election timeout. */
+    const struct scenario_pace *pace = &s->phases.state.pace;
+    if (pace->timers_held || (pace->is_on && s->options->scenario->exact)) {
+        sim_net_mend(sim_world_net(s->world), REDIAL_US);
     }
     return OUTCOME_DONE;
 }
@@ -368,7 +373,7 @@ static void conclude(const struct scenario_sim *s, const struct history *h, json
     struct check_result phones = {.id = ""};
     json_object_set_new(steps, "simulated", json_array());
 
-    if (sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
+    if (!s->phases.unready && sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
         add_simulated(&phones, steps, ret);
     }
     if (s->options->audit != AUDIT_NONE) {
@@ -464,8 +469,13 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
     }
     conclude(s, &h, steps, ret);
 
+    if (s->may_run_on && ret->verdict == VERDICT_INCONCLUSIVE && history_fault(&h) != NULL) {
+        s->epilogue = scenario_epilogue_plan(&s->phases, ret->results, ret->results_n);
+    }
+
     int code = OUTCOME_DONE;
-    if (s->options->folder != NULL && (!s->options->failed_only || has_failed(ret))) {
+    if (!s->epilogue.is_due && s->options->folder != NULL &&
+        (!s->options->failed_only || has_failed(ret))) {
         code = keep(s, &h, steps, ret_verdict);
     }
 
@@ -508,7 +518,7 @@ static int play_steps(struct scenario_sim *s)
     if (!scenario->exact) {
         pass_ms(s, BEGIN_MS);
     }
-    if (scenario->given_count == 0 || scenario_is_exercise(scenario)) {
+    if (scenario->given_count == 0 || raft_only(&s->cluster.topology)) {
         pass_ms(s, CONNECT_MS);
     }
 
@@ -532,15 +542,27 @@ static int play_actions(struct scenario_sim *s)
     return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
 }
 
-/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
-static struct sim_raft_options raft_options(const struct scenario *s)
+/* Whether the seed draws only the election timeouts. An exercise then has the same history for
+ * every seed, until a timer expires. A file that measures something needs all of its chance. */
+static bool has_one_answer(const struct scenario_sim *sim)
 {
+    const struct scenario *s = sim->options->scenario;
+    return raft_only(&sim->cluster.topology) && s->lesson == 0 && s->faults_count == 0 &&
+           s->writes + s->reads == 0 && s->link_jitter[0] == '\0';
+}
+
+/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
+static struct sim_raft_options raft_options(const struct scenario_sim *sim)
+{
+    const struct scenario *s = sim->options->scenario;
     return (struct sim_raft_options){.trace_logs = s->raft_trace || !scenario_is_seed(s),
                                      .trace_messages = s->raft_trace,
                                      .latency = {max(scenario_entries_us(s->raft_latency), 0)},
                                      .batch = s->raft_batch,
                                      .counts_old_terms =
-                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS};
+                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
+                                     .timers_held = &sim->phases.state.pace.timers_held,
+                                     .timer_seed = has_one_answer(sim) ? sim->options->seed : 0};
 }
 
 /* A member without a log of its own is in the highest term too, or that term could be won again. */
@@ -574,7 +596,14 @@ int scenario_sim_warn(const struct scenario_sim_options *options)
     struct scenario_sim *s = memory_new(1, sizeof *s);
     s->options = options;
 
-    const int code = load(s);
+    int code = load(s);
+    if (code == OUTCOME_DONE && scenario_needs_links(options->scenario, &s->cluster.topology) ==
+                                    SCENARIO_NEEDS_LINKS_HOPELESS) {
+        code = outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
+                             "with link_latency %s the cluster can never become healthy: a round "
+                             "trip takes longer than a leader waits for its followers",
+                             options->scenario->link_latency);
+    }
     if (code == OUTCOME_DONE && !options->quiet) {
         topology_notes_settings(&s->cluster.topology, stderr);
         scenario_limits_note(options->scenario, options->trigger, stderr);
@@ -592,7 +621,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
 
     s->world = sim_world_new(&(struct sim_world_config){
         .topology = &s->cluster.topology,
-        .seed = options->seed,
+        .seed = has_one_answer(s) ? ONE_ANSWER_SEED : options->seed,
         .keep = true,
         .start_together = options->scenario->start_together,
         .audit = why_unaudited(options->scenario) != NULL ? AUDIT_NONE : options->audit,
@@ -600,7 +629,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .lookups = scenario_lookups(options->scenario),
         .delay_min = {DELAY_MIN},
         .delay_max = {DELAY_MAX},
-        .raft = raft_options(options->scenario),
+        .raft = raft_options(s),
         .context = s,
         .answer = on_answer});
     preset_logs(s);
@@ -638,6 +667,27 @@ void scenario_sim_close(struct scenario_sim **sim)
     *sim = NULL;
 }
 
+/* Judging a run ends it. But it is deterministic, so it can be played once more, and go on. */
+static int run_on(const struct scenario_sim_options *options, struct scenario_epilogue epilogue,
+                  struct sim_outcome *ret_outcome, json_t **ret_verdict)
+{
+    struct scenario_sim_options again = *options;
+    struct scenario_sim *s = NULL;
+    again.quiet = true;
+
+    int code = scenario_sim_open(&again, &s);
+    if (code == OUTCOME_DONE) {
+        s->phases.quiet = options->quiet;
+        code = scenario_epilogue_play(&s->phases, epilogue);
+    }
+    if (code == OUTCOME_DONE) {
+        code = scenario_sim_judge(s, ret_outcome, ret_verdict);
+    }
+
+    scenario_sim_close(&s);
+    return code;
+}
+
 int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outcome *ret_outcome,
                      json_t **ret_verdict)
 {
@@ -646,11 +696,13 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
 
     int code = scenario_sim_open(options, &s);
     if (code == OUTCOME_DONE) {
+        s->may_run_on = options->figures == NULL; /* an experiment measures the run as written */
         code = scenario_sim_judge(s, ret_outcome, ret_verdict);
     }
 
+    const struct scenario_epilogue epilogue = s->epilogue;
     scenario_sim_close(&s);
-    return code;
+    return epilogue.is_due ? run_on(options, epilogue, ret_outcome, ret_verdict) : code;
 }
 
 uint64_t scenario_sim_digest(uint64_t first, const uint64_t *digests, uint64_t n)
