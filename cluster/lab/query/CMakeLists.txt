@@ -5,6 +5,7 @@ rehome_library(query
         cluster_view.c
         cluster_view_events.c
         cluster_view_outage.c
+        cluster_view_stories.c
         raft_log.c
         raft_show.c
         raft_trace.c
