@@ -16,7 +16,7 @@
 
 #define LONGEST_US      INT64_C(300000000) /* that one file holds */
 #define BEFORE_FAULT_US 2000000
-#define BEYOND_US       (5000000 + RAFT_TRAFFIC_FLIGHT_US) /* the last part of messages reaches so far */
+#define BEYOND_US       (5000000 + RAFT_TRAFFIC_FLIGHT_US) /* as far as the last messages reach */
 #define RECORDS_MAX     300 /* the newest, with the stories of their calls */
 
 static int check_reading(const char *path, enum err err)

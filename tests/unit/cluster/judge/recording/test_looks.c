@@ -303,7 +303,7 @@ static int count_row(unsigned type, void *rows, void *statement, void *unused)
     return 0;
 }
 
-/* The rows that SQLite hands over for a sketch, a list of the faults, and a state near the fault. */
+/* The rows that SQLite hands over for a sketch, two lists, and a state near the fault. */
 static size_t rows_of_looks(const char *spoiler)
 {
     static const enum event_kind faults[] = {EVENT_FAULT, EVENT_NONE};
