@@ -112,6 +112,7 @@ with() {
     while IFS=';' read -r moment cause event; do
         echo "$moment"
         with "at: 0s, for: 3s, fault: crash, target: '$cause'" "at: 0s, for: 1s, fault: hang, upon: $moment" >aimed.yaml
+        echo 'writes: 40' >>aimed.yaml # so a follower that is away for three seconds needs a snapshot
         "$REHOME" scenario run ./aimed.yaml --backend sim --quiet --report "$moment"
         "$REHOME" events --run "$moment" --json | jq_true '.events | (.[] | select(.kind == "fault" and .text == "hang")) as $f |
             any(.at_us <= $f.at_us and .at_us >= $f.at_us - 2000 and '"$event"' == $f.peer)'
