@@ -25,7 +25,7 @@ holds() { [ "$(jq "$1" "${2:-/dev/stdin}")" = true ]; }
 }
 
 @test "in an exact scenario the commit index rises, and a dead follower lags by what it then gets" {
-    play run 'for: 30s, fault: crash, target: follower' 'exact: true'
+    play run 'for: 30s, fault: crash, target: follower' $'exact: true\nwrites: 10'
     commit() { "$REHOME" raft --run run --at "fault+$1" | awk '$2 == "leader" { print $4 }'; }
     missed=$("$REHOME" events --run run --kind raft_caught_up --json | jq '[.. | .entries? // empty] | last')
 

@@ -369,6 +369,10 @@ int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_soun
 {
     struct disk_look look;
     TRY(disk_look_at_one(c, id, &look));
+    if (!look.answered) { /* a disk whose server has died hides the folder */
+        TRY(script_disk(c, proc_set_of(id), "unmount"));
+        TRY(disk_look_at_one(c, id, &look));
+    }
     if (mark_sound) {
         TRY(check_readable(c, &look));
     }

@@ -9,6 +9,7 @@
 #include "node/runtime/os/state.h"
 #include "node/runtime/os/whole_file.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -51,8 +52,16 @@ static void read_here(const struct cluster *c, struct proc_id id,
                       const struct proc_folder_file *files, uint32_t n,
                       struct proc_folder_view *ret)
 {
-    *ret = (struct proc_folder_view){.answered = true};
-    for (uint32_t i = 0; i < n; i++) {
+    /* A disk whose server has died gives an error for every file, so all would seem to exist. */
+    char folder[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
+    DIR *listing = opendir(folder);
+    *ret = (struct proc_folder_view){.answered = listing != NULL || errno != ENOTCONN};
+    if (listing != NULL) {
+        closedir(listing);
+    }
+
+    for (uint32_t i = 0; i < n && ret->answered; i++) {
         char path[WORKDIR_PATH_MAX];
         workdir_proc_path(c, topology_name(&c->topology, id), files[i].name, path, sizeof path);
 
