@@ -121,19 +121,19 @@ test("an exercise shows no phones, takes clicks, and is answered in Raft's words
   classroom([join(root, "tests/sim/exercises/deposed-leader.yaml")], async (tools) => {
     const { page, sees, press } = tools;
     const { stepUntil, on } = handsOf(tools);
-    await sees("S2, term 3");
+    await sees("S3, term 3");
     assert.deepEqual(await page.locator("nav a").allTextContents(), ["Raft", "Runs", "Verdict", "Replication"]);
     assert.doesNotMatch(await page.innerText("body"), /phone/i);
 
     await press("End");
     await sees("Read 1001 (local) at S1: 21. Stale: it missed 22");
-    await on("S2", "Write");
-    await stepUntil("event", "S2 answers a write of 1001: 23");
-    await on("S3", "Hang");
-    await page.getByRole("button", { name: /^S3: hung/ }).waitFor();
+    await on("S3", "Write");
+    await stepUntil("event", "S3 answers a write of 1001: 23");
+    await on("S2", "Hang");
+    await page.getByRole("button", { name: /^S2: hung/ }).waitFor();
 
     await saveAndReplay(tools);
-    await page.locator(".story-part").getByText("S2 wins with 2 of 3 votes").waitFor();
+    await page.locator(".story-part").getByText("S3 wins with 2 of 3 votes").waitFor();
     await page.locator(".story-part").getByText("write of 1001 = 23").waitFor();
   }));
 
