@@ -156,8 +156,10 @@ static struct proc_id owner_without(const struct topology *t, const struct disk_
     }
 
     const struct disk_look *there = &plan->at[owner.v];
-    const bool has_own = there->answered && !proc_set_has(plan->lost, owner) && !there->log_gone;
-    return has_own ? (struct proc_id){0} : owner;
+    if (there->answered && !proc_set_has(plan->lost, owner) && !there->log_gone) {
+        return (struct proc_id){0};
+    }
+    return owner;
 }
 
 static const char *folder_of(const struct cluster *c, struct proc_id id, const char *part,
