@@ -99,6 +99,9 @@ class Exemptions(unittest.TestCase):
     def test_a_corrected_result_excuses_its_own_difference(self):
         self.assertEqual(self.correction("## 1.4.0\n### Corrected results\n- A dead side\n  passed.\n"), ("A dead side passed.", None))
 
+    def test_so_does_an_upgrade_step(self):
+        self.assertEqual(self.correction("## 1.4.0\n### Upgrade steps\n- A dead side passed.\n"), ("A dead side passed.", None))
+
     def test_another_heading_or_an_earlier_release_excuses_nothing(self):
         self.assertEqual(self.correction("## 1.4.0\n### Fixed\n- A dead side passed.\n"), (None, None))
         self.assertEqual(self.correction("## 1.3.0\n### Corrected results\n- A dead side passed.\n"), (None, None))

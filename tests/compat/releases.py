@@ -89,9 +89,10 @@ def program_of(word: str) -> Path:
 
 
 def corrected_results(changelog: str, after: Version) -> str:
-    """What the changelog lists under "Corrected results" for the releases after that one, as one line."""
+    """What the changelog lists under "Corrected results" and "Upgrade steps" for the releases after that one, as one line."""
     sections = [section for section in re.split(r"^## ", changelog, flags=re.M)[1:] if version_in(section.partition("\n")[0]) > after]
-    lists = [part for section in sections for part in re.split(r"^### ", section, flags=re.M) if part.startswith("Corrected results")]
+    parts = [part for section in sections for part in re.split(r"^### ", section, flags=re.M)]
+    lists = [part for part in parts if part.startswith(("Corrected results", "Upgrade steps"))]
     return " ".join(" ".join(lists).split())
 
 
