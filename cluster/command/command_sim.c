@@ -268,6 +268,11 @@ static json_t *failures_json(const struct range *r)
     return list;
 }
 
+static bool is_kept(const struct range *r)
+{
+    return r->ask.alone && r->ask.report != NULL && !r->crashed;
+}
+
 static void print_json(const struct range *r, double wall_s, const struct minimum *missing,
                        size_t n)
 {
@@ -307,6 +312,9 @@ static void print_json(const struct range *r, double wall_s, const struct minimu
                             json_string(check_verdict_text(sim_verdict_of(&r->verdict))));
         json_object_set_new(all, "inconclusive",
                             json_integer((json_int_t)r->verdict.seeds[VERDICT_INCONCLUSIVE]));
+    }
+    if (is_kept(r)) {
+        sim_verdict_add_answer(&r->ask, all);
     }
     table_json(all);
 }
@@ -352,8 +360,7 @@ static void print_text(const struct range *r, double wall_s, const struct minimu
                missing[i].seen, missing[i].wanted);
     }
     if (r->ask.scenario != NULL) {
-        const bool kept = r->ask.alone && r->ask.report != NULL && !r->crashed;
-        sim_verdict_print(&r->verdict, &r->ask, kept, form);
+        sim_verdict_print(&r->verdict, &r->ask, is_kept(r), form);
     }
 }
 
@@ -488,8 +495,8 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
     return r->failures_n > 0 || n > 0 ? OUTCOME_NO : OUTCOME_DONE;
 }
 
-/* An ending is made from a recorded run, and points into it. So the run is kept without --report,
- * too, if the state folder can be written. It does not become the latest one. */
+/* An ending and the answer of an exercise are made from a recorded run. So the run is kept without
+ * --report, too, if the state folder can be written. It does not become the latest one. */
 static int run_with_ending(struct range *r, const struct options *o)
 {
     static char folder[WORKDIR_PATH_MAX];
@@ -647,7 +654,8 @@ int command_sim(const struct options *o, struct view *view)
         code = print_scenario(&r.ask, r.first);
     } else if (words.shrink != NULL) {
         code = scenario_shrink(&r.ask, r.first, jobs, o->json);
-    } else if (r.ask.scenario != NULL && r.ask.alone && words.report == NULL && !o->json) {
+    } else if (r.ask.scenario != NULL && r.ask.alone && words.report == NULL &&
+               (!o->json || scenario_is_exercise(r.ask.scenario))) {
         code = run_with_ending(&r, o);
     } else {
         code = run_range(&r, jobs, o);

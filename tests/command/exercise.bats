@@ -163,6 +163,15 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: sim gives a script the same answer as scenario run" {
+    file 'servers: 3' 'when: [{step: write, target: S1, value: 21}, {step: break, target: S1}, {step: time_out, target: S3}]'
+    passes
+    local answer=$output
+    run -0 --separate-stderr "$REHOME" sim --scenario ./mine.yaml --json
+    jq_true --argjson run "$answer" '.raft == $run.raft and .raft.elections[-1].candidate == "S3"' <<<"$output"
+}
+
+# bats test_tags=computes
 @test "exercise: a broken safety property or a wrong expectation fails" {
     file 'logs: [{node: S1, terms: [1, 2]}, {node: S2, terms: [1, 3]}, {node: S3, terms: [1]}]' 'raft_bug: counts-old-terms' 'when:' \
         '  - {step: break, target: S2}' '  - {step: time_out, target: S1}' '  - {step: until, text: S1 commits up to entry 2}' \

@@ -58,6 +58,8 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
     file "$(site 1 'sip_phones: 4')" 'link_latency: 200ms' "$CRASH"
     run -78 play --quiet
     [[ "$output" == *"link_latency 200ms"*"raft.election_timeout"* ]]
+    run -78 "$REHOME" scenario run ./mine.yaml --backend netns
+    [[ "$output" == *"link_latency 200ms"* ]]
 
     echo 'given: [{step: quorum, within: 20s, text: ready}]' >>mine.yaml
     run -3 play
@@ -69,6 +71,12 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
     sed -e '/name: pub,/s/callmanager, //' -e '/name: pgb,/s/ctimanager: [a-z0-9]*/ctimanager: pub/' "$SMALL" >site.yaml
     run -0 "$REHOME" topology check site.yaml
     [[ "$output" == *"pgb can never become active"* ]]
+
+    file 'topology: site.yaml' "$CRASH"
+    for backend in sim local; do
+        run -78 "$REHOME" scenario run ./mine.yaml --backend "$backend"
+        [[ "$output" == *"pgb uses the CTI Manager of pub"*"add callmanager"* ]]
+    done
 }
 
 # bats test_tags=computes

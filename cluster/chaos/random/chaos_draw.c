@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/cut_parts.h"
@@ -462,7 +463,7 @@ static void keep_traffic(const struct topology *t, struct scenario *s)
 
 struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed)
 {
-    struct scenario *s = scenario_file_frame();
+    struct scenario *s = scenario_frame_chaos();
     snprintf(s->topology, sizeof s->topology, "%s", options->site);
     keep_traffic(options->topology, s);
 
@@ -549,7 +550,7 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
     struct draw d = {.options = &options, .topology = t, .rand = {seed * 0xd1342543de82ef95 + 1}};
     d.harsh = draw_tempo(&d, profile);
 
-    struct scenario *s = scenario_file_exact_frame();
+    struct scenario *s = scenario_frame_seed();
     snprintf(s->name, sizeof s->name, "seed-%" PRIu64, seed);
     snprintf(s->seed, sizeof s->seed, "%" PRIu64, seed);
     set_phases(d.harsh, s);

@@ -41,11 +41,26 @@ enum verdict sim_verdict_of(const struct sim_verdict *v)
 }
 
 /* The seed was played in a child process, which left the verdict in the run's folder. */
-static bool print_ending(const char *folder, const char *policy, struct judge_print_form form)
+static json_t *load_verdict(const char *folder, const char *policy)
 {
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/%s/" RECORDING_VERDICT, folder, policy);
-    json_t *verdict = json_load_file(path, 0, NULL);
+    return json_load_file(path, 0, NULL);
+}
+
+void sim_verdict_add_answer(const struct sim_seed *ask, json_t *result)
+{
+    json_t *verdict = load_verdict(ask->report, "");
+    json_t *answer = json_object_get(verdict, "raft");
+    if (answer != NULL) {
+        json_object_set(result, "raft", answer);
+    }
+    json_decref(verdict);
+}
+
+static bool print_ending(const char *folder, const char *policy, struct judge_print_form form)
+{
+    json_t *verdict = load_verdict(folder, policy);
     if (verdict == NULL) {
         return false;
     }

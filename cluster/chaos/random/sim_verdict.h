@@ -18,6 +18,8 @@ void sim_verdict_add(struct sim_verdict *v, uint64_t seed, const struct sim_outc
 /* A range passes if no seed fails, all were played as written, and at least one passes: among many
  * seeds, chance leaves some without a case for a check. */
 enum verdict sim_verdict_of(const struct sim_verdict *v);
+/* Give `result` the object `raft` of a single run that is kept, if its verdict has one. */
+void sim_verdict_add_answer(const struct sim_seed *ask, json_t *result);
 /* On stdout: the ending of a single run that is `kept`, or else the verdict of the range. */
 void sim_verdict_print(const struct sim_verdict *v, const struct sim_seed *ask, bool kept,
                        struct judge_print_form form);

@@ -409,7 +409,7 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     outcome_capture(NULL, 0);
 
     /* After an error some faults are still on, and would keep the keys from being deleted. */
-    if (!scenario_workload_spans_steps(s) && (code == OUTCOME_DONE || st->ops->world != NULL)) {
+    if (!scenario_workload_spans_steps(st) && (code == OUTCOME_DONE || st->ops->world != NULL)) {
         scenario_workload_end(st);
     }
 

@@ -1,6 +1,5 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 
-#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 
@@ -71,7 +70,7 @@ const char *scenario_advice_for(const struct scenario_step_state *st,
     if (scenario_needs_links(st->scenario, t) != SCENARIO_NEEDS_LINKS_FAST) {
         return "A round trip outlasts the election timeout, so " SCENARIO_NEEDS_LINKS_ADVICE ".";
     }
-    if (scenario_file_is_random(st->scenario) || (step->step == SCENARIO_FAULTS && timed_out)) {
+    if (st->setup.is_random || (step->step == SCENARIO_FAULTS && timed_out)) {
         return "";
     }
     if (scenario_steps_lack(step, t) != NULL) {

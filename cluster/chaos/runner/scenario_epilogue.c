@@ -1,6 +1,5 @@
 #include "cluster/chaos/runner/scenario_epilogue.h"
 
-#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/lab/operator/call_traffic.h"
 
 #include <string.h>
@@ -19,8 +18,7 @@ struct scenario_epilogue scenario_epilogue_plan(const struct scenario_phases *p,
 {
     const struct scenario_step_state *st = &p->state;
     struct scenario_epilogue epilogue = {.is_due = false};
-    if (p->unjudged || st->faults_n > 0 || st->scenario->actions_count > 0 ||
-        scenario_file_is_random(st->scenario)) {
+    if (p->unjudged || st->faults_n > 0 || st->scenario->actions_count > 0 || st->setup.is_random) {
         return epilogue;
     }
 

@@ -8,7 +8,6 @@
 #include "cluster/sim/sim_world.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-#include "node/base/raft_only.h"
 #include "node/base/raft_timers.h"
 #include "proto/time_out.h"
 
@@ -128,7 +127,7 @@ static bool is_at_rest(const struct scenario_step_state *st)
 /* Under a workload the logs never stand still, so wait only for the entries that exist now. */
 static void set_goals(struct scenario_step_state *st)
 {
-    const bool grows = st->writing || scenario_lookups(st->scenario) > 0;
+    const bool grows = st->writing || st->setup.lookups > 0;
     memset(st->pace.goals, 0, sizeof st->pace.goals);
     PROC_SET_EACH (leader, grows ? scenario_reach_leaders(st) : 0) {
         st->pace.goals[leader.v] = status_of(st, leader)->last;
@@ -329,8 +328,8 @@ static int await_members(struct scenario_step_state *st, const struct scenario_s
 
 void scenario_pace_init(struct scenario_step_state *st)
 {
-    const bool is_on = raft_only(&st->cluster->topology);
-    const bool may_hold = is_on && st->ops->world != NULL && st->scenario->lesson == 0;
+    const bool is_on = st->setup.is_paced;
+    const bool may_hold = st->setup.holds_timers && st->ops->world != NULL;
     st->pace =
         (struct scenario_pace){.is_on = is_on, .may_hold = may_hold, .timers_held = may_hold};
     await_connections(st);

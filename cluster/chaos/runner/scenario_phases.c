@@ -6,7 +6,6 @@
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/all_nodes.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
-#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
@@ -196,7 +195,7 @@ static void end_workload(struct scenario_phases *p, const struct scenario_step *
 
     /* The client's last writes change the registry, so their time is not the step's. They may need
      * an election. */
-    if (step->step == SCENARIO_SETTLED && !scenario_file_is_random(p->state.scenario)) {
+    if (step->step == SCENARIO_SETTLED && !p->state.setup.is_random) {
         p->state.pace.timers_held = false;
         scenario_workload_await(&p->state);
     }
@@ -264,7 +263,7 @@ static void announce(const struct scenario_step_state *st)
                          TOPOLOGY_FILE_WITNESS);
     }
 
-    if (!scenario_file_is_random(st->scenario)) {
+    if (!st->setup.is_random) {
         scenario_advice_foresee(st);
         fault_aim_foresee(st);
     }
@@ -296,6 +295,7 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     p->failed = json_array();
     p->state.trigger = trigger;
     p->state.scenario = s;
+    p->state.setup = scenario_setup_of(s, &p->state.cluster->topology);
     scenario_pace_init(&p->state);
     if (p->state.pace.is_on) {
         p->played = json_array();
@@ -364,7 +364,7 @@ static json_t *claim_of(const struct scenario_step_state *st)
 /* NULL if no fault was skipped that the run needs. */
 static json_t *skipped_json(const struct scenario_step_state *st)
 {
-    if (st->skipped[0] == '\0' || scenario_file_is_random(st->scenario)) {
+    if (st->skipped[0] == '\0' || st->setup.is_random) {
         return NULL;
     }
 
@@ -379,7 +379,7 @@ static json_t *skipped_json(const struct scenario_step_state *st)
 /* NULL if every fault that a person has written came on time, or not at all. */
 static json_t *put_off_json(const struct scenario_step_state *st)
 {
-    if (st->put_off_n == 0 || scenario_file_is_random(st->scenario)) {
+    if (st->put_off_n == 0 || st->setup.is_random) {
         return NULL;
     }
 

@@ -4,8 +4,7 @@
 #include "cluster/chaos/runner/scenario_live.h"
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_workload.h"
-#include "cluster/chaos/scenario/scenario_needs.h"
-#include "cluster/chaos/scenario/scenario_servers.h"
+#include "cluster/chaos/scenario/scenario_setup.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/process_logs.h"
 #include "cluster/judge/recording/json_text.h"
@@ -25,7 +24,6 @@
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/operator/call_traffic.h"
 #include "cluster/lab/operator/membership.h"
-#include "cluster/site/topology_text.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
@@ -140,31 +138,19 @@ static int start_here(struct run *r)
 
     struct topology *now = memory_new(1, sizeof *now);
     membership_topology(r->client, &r->cluster, now);
-    const int code = scenario_suits(r->options->scenario, now);
+    int code = scenario_suits(r->options->scenario, now);
+    if (code == OUTCOME_DONE) {
+        code = scenario_setup_admit(r->options->scenario, now);
+    }
     free(now);
     return code;
-}
-
-static void put_site(FILE *out, const struct scenario_site *site)
-{
-    struct topology *t = memory_new(1, sizeof *t);
-    scenario_topology(site, NULL, t);
-    topology_text_write(out, t);
-    topology_deinit(t);
-    free(t);
 }
 
 /* Processes need a topology file, so the scenario's own cluster becomes one in the run's folder. */
 static int write_site(struct run *r)
 {
-    const struct scenario *s = r->options->scenario;
     struct out_file file;
-    if (scenario_is_exercise(s)) {
-        scenario_servers_write(out_file_begin(&file), s);
-    } else {
-        put_site(out_file_begin(&file), &s->site);
-    }
-
+    scenario_setup_write(out_file_begin(&file), r->options->scenario);
     snprintf(r->site_file, sizeof r->site_file, "%s/site.yaml", r->folder);
     return out_file_end(&file, r->site_file);
 }
@@ -176,6 +162,20 @@ static const char *topology_of(const struct run *r)
         return r->options->topology;
     }
     return r->site_file[0] != '\0' ? r->site_file : r->options->scenario->topology;
+}
+
+/* Refuse a run that cannot work before any process is started. */
+static int admit(const struct scenario_run_options *o)
+{
+    struct topology *t = memory_new(1, sizeof *t);
+    int code = scenario_setup_load(o->scenario, o->topology, o->profile, o->seed, t);
+    if (code == OUTCOME_DONE) {
+        code = scenario_setup_admit(o->scenario, t);
+    }
+
+    topology_deinit(t);
+    free(t);
+    return code;
 }
 
 static int start(struct run *r)
@@ -194,9 +194,10 @@ static int start(struct run *r)
 
     if (o->topology != NULL) {
         TRY(scenario_suits_file(o->scenario, o->topology));
-    } else if (scenario_has_site(o->scenario) || scenario_is_exercise(o->scenario)) {
+    } else if (scenario_has_own_cluster(o->scenario)) {
         TRY(write_site(r));
     }
+    TRY(admit(o));
 
     struct cluster_run_options up = {.topology = topology_of(r),
                                      .instead =
@@ -206,12 +207,9 @@ static int start(struct run *r)
                                      .place = o->place,
                                      .cluster = name,
                                      .wait = true,
-                                     .quiet = o->quiet};
+                                     .quiet = o->quiet,
+                                     .change = scenario_setup_change(o->scenario)};
     up.change.profile = o->profile;
-    up.change.partition = o->scenario->partition;
-    up.change.witness = scenario_needs_witness(o->scenario);
-    up.change.snapshot_every = o->scenario->snapshot_every;
-    up.change.fickle_percent = scenario_fickle(o->scenario);
     up.change.seed = o->seed;
     up.change.seed_set = o->seed_set;
 
@@ -468,9 +466,11 @@ static int play(struct run *r)
 {
     TRY(leftovers_expect(&r->cluster));
 
-    /* The workload uses the links of the lookups. */
     const struct scenario *s = r->options->scenario;
-    set_lookups(r, max(scenario_lookups(s), min(scenario_writes(s) + s->reads, 1u)));
+    const struct scenario_setup setup = scenario_setup_of(s, &r->cluster.topology);
+
+    /* The workload uses the links of the lookups. */
+    set_lookups(r, max(setup.lookups, min(setup.writes + s->reads, 1u)));
 
     const int code = run_phases(r);
     if (code == OUTCOME_INTERRUPTED) {

@@ -6,14 +6,12 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
-#include "cluster/chaos/scenario/scenario_needs.h"
-#include "cluster/chaos/scenario/scenario_servers.h"
+#include "cluster/chaos/scenario/scenario_setup.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/sim_run.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/judged.h"
 #include "cluster/judge/recording/step_checks.h"
-#include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_disk.h"
 #include "cluster/sim/sim_world.h"
@@ -23,8 +21,6 @@
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-#include "node/base/raft_only.h"
-#include "node/config/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -42,6 +38,7 @@
 struct scenario_sim {
     const struct scenario_sim_options *options;
     struct cluster cluster; /* its topology only */
+    struct scenario_setup setup;
     struct sim_world *world;
     struct operator_client *client;
     struct cluster_status cluster_status;
@@ -280,45 +277,6 @@ static void read_events(void *context, tail_event *each, void *each_context)
 
 /* -- The run. -- */
 
-static int load(struct scenario_sim *s)
-{
-    const struct scenario_sim_options *o = s->options;
-    if (o->topology == NULL && scenario_has_site(o->scenario)) {
-        scenario_topology(&o->scenario->site, o->profile, &s->cluster.topology);
-        if (o->scenario->site.traffic_seed == 0 && !o->scenario->site.traffic_seed_given) {
-            s->cluster.topology.traffic.seed = o->seed;
-        }
-        if (o->scenario->snapshot_every != 0) {
-            s->cluster.topology.raft.snapshot_every = o->scenario->snapshot_every;
-        }
-        s->cluster.topology.traffic.fickle_percent = o->scenario->fickle_percent;
-        if (o->scenario->partition != NULL) {
-            s->cluster.topology.policies.partition = o->scenario->partition[0];
-        }
-        return OUTCOME_DONE;
-    }
-
-    char path[WORKDIR_PATH_MAX];
-    struct topology_change change = {.profile = o->profile,
-                                     .seed = o->seed,
-                                     .seed_set = true,
-                                     .snapshot_every = o->scenario->snapshot_every,
-                                     .fickle_percent = scenario_fickle(o->scenario),
-                                     .partition = o->scenario->partition,
-                                     .witness = scenario_needs_witness(o->scenario)};
-    if (o->topology == NULL && scenario_is_exercise(o->scenario)) {
-        const enum err err = scenario_servers_topology(o->scenario, &change, &s->cluster.topology);
-        return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
-    }
-
-    const char *name = o->topology != NULL ? o->topology : o->scenario->topology;
-    TRY(cluster_run_topology(name, path, sizeof path));
-    if (topology_file_prepare(path, &change, stderr, &s->cluster.topology, NULL, NULL) != ERR_OK) {
-        return OUTCOME_CONFIG;
-    }
-    return OUTCOME_DONE;
-}
-
 /* A check that looks into the simulation cannot be repeated on the recorded run. So its failure is
  * stored with the steps, from which step_checks_add takes it. */
 static void add_simulated(const struct check_result *r, json_t *steps, struct sim_outcome *ret)
@@ -334,23 +292,11 @@ static void add_simulated(const struct check_result *r, json_t *steps, struct si
     }
 }
 
-/* NULL if it can be audited. */
-static const char *why_unaudited(const struct scenario *s)
-{
-    if (s->raft_bug != SCENARIO_BUG_NONE) {
-        return "raft_bug breaks Raft on purpose";
-    }
-    if (s->logs_count > 0) {
-        return "the audit has not seen how the given logs were written";
-    }
-    return s->lesson != 0 ? "a lesson has the same checks as in the classroom" : NULL;
-}
-
 /* The run keeps the audit's result also if it did not fail, to say how far it was audited. */
 static void add_audit(const struct scenario_sim *s, json_t *steps, struct sim_outcome *ret)
 {
     struct check_result r = {.id = AUDIT_CHECK, .title = "The simulated processes are audited"};
-    const char *why = why_unaudited(s->options->scenario);
+    const char *why = s->setup.unaudited;
     if (why != NULL) {
         check_report(&r, VERDICT_DOES_NOT_APPLY, "not audited, because %s", why);
     } else {
@@ -518,7 +464,7 @@ static int play_steps(struct scenario_sim *s)
     if (!scenario->exact) {
         pass_ms(s, BEGIN_MS);
     }
-    if (scenario->given_count == 0 || raft_only(&s->cluster.topology)) {
+    if (scenario->given_count == 0 || s->setup.is_paced) {
         pass_ms(s, CONNECT_MS);
     }
 
@@ -542,27 +488,17 @@ static int play_actions(struct scenario_sim *s)
     return code == OUTCOME_INTERRUPTED ? code : OUTCOME_DONE;
 }
 
-/* Whether the seed draws only the election timeouts. An exercise then has the same history for
- * every seed, until a timer expires. A file that measures something needs all of its chance. */
-static bool has_one_answer(const struct scenario_sim *sim)
-{
-    const struct scenario *s = sim->options->scenario;
-    return raft_only(&sim->cluster.topology) && s->lesson == 0 && s->faults_count == 0 &&
-           s->writes + s->reads == 0 && s->link_jitter[0] == '\0';
-}
-
-/* The seeds record nothing for the Raft view: thousands are played, and nobody looks at them. */
 static struct sim_raft_options raft_options(const struct scenario_sim *sim)
 {
     const struct scenario *s = sim->options->scenario;
-    return (struct sim_raft_options){.trace_logs = s->raft_trace || !scenario_is_seed(s),
-                                     .trace_messages = s->raft_trace,
-                                     .latency = {max(scenario_entries_us(s->raft_latency), 0)},
-                                     .batch = s->raft_batch,
-                                     .counts_old_terms =
-                                         s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
-                                     .timers_held = &sim->phases.state.pace.timers_held,
-                                     .timer_seed = has_one_answer(sim) ? sim->options->seed : 0};
+    return (struct sim_raft_options){
+        .trace_logs = sim->setup.traces_logs,
+        .trace_messages = s->raft_trace,
+        .latency = {max(scenario_entries_us(s->raft_latency), 0)},
+        .batch = s->raft_batch,
+        .counts_old_terms = s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
+        .timers_held = &sim->phases.state.pace.timers_held,
+        .timer_seed = sim->setup.has_one_answer ? sim->options->seed : 0};
 }
 
 /* A member without a log of its own is in the highest term too, or that term could be won again. */
@@ -591,18 +527,22 @@ static void preset_logs(struct scenario_sim *s)
     }
 }
 
+static int load(struct scenario_sim *s)
+{
+    const struct scenario_sim_options *o = s->options;
+    TRY(scenario_setup_load(o->scenario, o->topology, o->profile, o->seed, &s->cluster.topology));
+    s->setup = scenario_setup_of(o->scenario, &s->cluster.topology);
+    return OUTCOME_DONE;
+}
+
 int scenario_sim_warn(const struct scenario_sim_options *options)
 {
     struct scenario_sim *s = memory_new(1, sizeof *s);
     s->options = options;
 
     int code = load(s);
-    if (code == OUTCOME_DONE && scenario_needs_links(options->scenario, &s->cluster.topology) ==
-                                    SCENARIO_NEEDS_LINKS_HOPELESS) {
-        code = outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
-                             "with link_latency %s the cluster can never become healthy: a round "
-                             "trip takes longer than a leader waits for its followers",
-                             options->scenario->link_latency);
+    if (code == OUTCOME_DONE) {
+        code = scenario_setup_admit(options->scenario, &s->cluster.topology);
     }
     if (code == OUTCOME_DONE && !options->quiet) {
         topology_notes_settings(&s->cluster.topology, stderr);
@@ -621,12 +561,12 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
 
     s->world = sim_world_new(&(struct sim_world_config){
         .topology = &s->cluster.topology,
-        .seed = has_one_answer(s) ? ONE_ANSWER_SEED : options->seed,
+        .seed = s->setup.has_one_answer ? ONE_ANSWER_SEED : options->seed,
         .keep = true,
         .start_together = options->scenario->start_together,
-        .audit = why_unaudited(options->scenario) != NULL ? AUDIT_NONE : options->audit,
+        .audit = s->setup.unaudited != NULL ? AUDIT_NONE : options->audit,
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
-        .lookups = scenario_lookups(options->scenario),
+        .lookups = s->setup.lookups,
         .delay_min = {DELAY_MIN},
         .delay_max = {DELAY_MAX},
         .raft = raft_options(s),

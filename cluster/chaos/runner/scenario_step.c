@@ -699,7 +699,7 @@ static int64_t starved_us(const struct scenario_step_state *st)
 bool scenario_step_is_watched(const struct scenario_step_state *st,
                               const struct scenario_step *step)
 {
-    return st->scenario->lesson > 0 || step->at[0] != '\0';
+    return st->setup.is_watched || step->at[0] != '\0';
 }
 
 void scenario_step_wait_begin(struct scenario_step_state *st)

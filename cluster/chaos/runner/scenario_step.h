@@ -4,7 +4,7 @@
 
 #include "cluster/chaos/runner/scenario_lesson.h"
 #include "cluster/chaos/runner/scenario_write.h"
-#include "cluster/chaos/scenario/scenario.h"
+#include "cluster/chaos/scenario/scenario_setup.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/operator/status_poll.h"
@@ -89,6 +89,7 @@ struct scenario_step_state {
     struct operator_client *client;
     struct cluster_status *cluster_status;
     const struct scenario *scenario;
+    struct scenario_setup setup;
     const struct scenario_trigger *trigger;
     struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */
     uint32_t faults_n;

@@ -1,7 +1,6 @@
 #include "cluster/chaos/runner/scenario_workload.h"
 
 #include "cluster/chaos/scenario/scenario_entries.h"
-#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
@@ -18,7 +17,7 @@
 
 static bool has_workload(const struct scenario_step_state *st)
 {
-    return st->scenario != NULL && scenario_writes(st->scenario) + st->scenario->reads > 0;
+    return st->scenario != NULL && st->setup.writes + st->scenario->reads > 0;
 }
 
 static int64_t steps_us(const struct topology *t, const struct scenario_step *steps, uint32_t n)
@@ -32,8 +31,10 @@ static int64_t steps_us(const struct topology *t, const struct scenario_step *st
 }
 
 /* The workload's deadline: the time that the faults and the steps may take, and a margin. */
-static uint32_t at_most_s(const struct scenario *s, const struct topology *t)
+static uint32_t at_most_s(const struct scenario_step_state *st)
 {
+    const struct scenario *s = st->scenario;
+    const struct topology *t = &st->cluster->topology;
     int64_t us = 0;
     for (uint32_t i = 0; i < s->faults_count; i++) {
         const struct scenario_entry *e = &s->faults[i];
@@ -41,7 +42,7 @@ static uint32_t at_most_s(const struct scenario *s, const struct topology *t)
     }
 
     us += steps_us(t, s->when, s->when_count) + t->timers.live_bound.us;
-    if (!scenario_file_is_random(s)) {
+    if (!st->setup.is_random) {
         us += steps_us(t, s->then, s->then_count);
     }
     return (uint32_t)min(us / 1000000 + 1, (int64_t)UINT32_MAX);
@@ -54,11 +55,12 @@ static bool outruns_log(const struct scenario *s)
     return s->raft_batch > 0 && s->writes / WRITES_PER_BATCH >= s->raft_batch;
 }
 
-static struct workload_plan plan_of(const struct scenario *s)
+static struct workload_plan plan_of(const struct scenario_step_state *st)
 {
-    return (struct workload_plan){.rate = scenario_writes(s),
+    const struct scenario *s = st->scenario;
+    return (struct workload_plan){.rate = st->setup.writes,
                                   .reads = s->reads,
-                                  .even = !scenario_file_is_random(s),
+                                  .even = !st->setup.is_random,
                                   .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
                                   .read_at = s->read_at,
                                   .sparing = outruns_log(s),
@@ -83,7 +85,7 @@ static bool order(const struct scenario_step_state *st, struct workload_plan pla
                                    .read_at = plan.read_at,
                                    .timeout_ms = (uint32_t)duration_to_ms(plan.timeout)}};
     snprintf(m.op_command.text, sizeof m.op_command.text, "%u", (uint32_t)t->traffic.seed);
-    snprintf(m.op_command.to, sizeof m.op_command.to, "%u", at_most_s(st->scenario, t));
+    snprintf(m.op_command.to, sizeof m.op_command.to, "%u", at_most_s(st));
 
     for (int i = 0; i < ORDER_TRIES && recorders != 0; i++) {
         const struct operator_ask *ask =
@@ -95,9 +97,9 @@ static bool order(const struct scenario_step_state *st, struct workload_plan pla
     return false;
 }
 
-bool scenario_workload_spans_steps(const struct scenario *s)
+bool scenario_workload_spans_steps(const struct scenario_step_state *st)
 {
-    return s->writes + s->reads > 0 && !scenario_file_is_random(s);
+    return st->scenario->writes + st->scenario->reads > 0 && !st->setup.is_random;
 }
 
 void scenario_workload_begin(struct scenario_step_state *st)
@@ -107,14 +109,14 @@ void scenario_workload_begin(struct scenario_step_state *st)
     }
 
     st->writing = true;
-    if (!order(st, plan_of(st->scenario))) {
+    if (!order(st, plan_of(st))) {
         outcome_progress("no forwards or settings are written: that needs a running recorder");
     }
 }
 
 void scenario_workload_lead_in(struct scenario_step_state *st)
 {
-    if (has_workload(st) && !scenario_file_is_random(st->scenario)) {
+    if (has_workload(st) && !st->setup.is_random) {
         scenario_workload_begin(st);
 
         /* Without a phase `given`, the first step must come before any election. */

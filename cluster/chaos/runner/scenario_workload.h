@@ -6,7 +6,7 @@
 #include "cluster/chaos/runner/scenario_step.h"
 
 /* Whether the writes go on after the list of faults, until the end of `then`. */
-bool scenario_workload_spans_steps(const struct scenario *s);
+bool scenario_workload_spans_steps(const struct scenario_step_state *st);
 /* Begin the writes, unless they run. If no recorder obeys, this says so, and the run goes on. */
 void scenario_workload_begin(struct scenario_step_state *st);
 /* For a written scenario, begin them, and wait until their even schedule starts. A random scenario

@@ -1,7 +1,6 @@
 #include "cluster/chaos/runner/scenario_write.h"
 
 #include "cluster/terminal/memory_text.h"
-#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +11,7 @@
 
 const char *scenario_write_number(const struct topology *t)
 {
-    return raft_only(t) ? "1001" : topology_device_number(t, (struct device_id){t->phones_n});
+    return t->phones_n > 0 ? topology_device_number(t, (struct device_id){t->phones_n}) : "1001";
 }
 
 /* Build a trial write, which changes nothing for calls. */

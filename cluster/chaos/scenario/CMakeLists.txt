@@ -12,6 +12,7 @@ rehome_library(scenario
         scenario_logs.c
         scenario_needs.c
         scenario_servers.c
+        scenario_setup.c
         scenario_show.c
         scenario_site.c
         scenario_steps.c

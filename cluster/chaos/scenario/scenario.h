@@ -413,6 +413,12 @@ static inline bool scenario_is_exercise(const struct scenario *s)
            (s->servers != 0 || s->logs_count != 0);
 }
 
+/* Whether it describes its cluster itself, instead of naming a topology. */
+static inline bool scenario_has_own_cluster(const struct scenario *s)
+{
+    return s->topology[0] == '\0';
+}
+
 /* Whether it has the form that a seed of `rehome sim` draws and prints. */
 static inline bool scenario_is_seed(const struct scenario *s)
 {
@@ -448,12 +454,6 @@ static inline uint32_t scenario_writes(const struct scenario *s)
         return s->writes;
     }
     return s->faults_count > 0 && !s->exact ? SCENARIO_WRITES : 0;
-}
-
-/* NULL if the topology's share of fickle people stays. */
-static inline const uint32_t *scenario_fickle(const struct scenario *s)
-{
-    return s->fickle_percent != 0 || s->fickle_given ? &s->fickle_percent : NULL;
 }
 
 struct scenario_all {

@@ -78,7 +78,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_SEQUENCE(#key, CYAML_FLAG_POINTER | (flags), struct scenario, key, &(schema), 1, \
                          max)
 
-/* `frame` is ALWAYS or MAYBE: whether the keys of `default_frame` are required. */
+/* `frame` is ALWAYS or MAYBE: whether the keys that scenario_frame.h can supply are required. */
 /* clang-format off */
 #define HEAD_FIELDS(frame)                                                \
     CYAML_FIELD_STRING("name", frame, struct scenario, name, 1),          \
@@ -150,87 +150,6 @@ static const cyaml_schema_value_t head_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, head_fields)};
 static const cyaml_schema_value_t tail_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_POINTER, struct scenario, tail_fields)};
-
-/* -- The frame: default steps, target and triggers for a file that only lists faults. -- */
-
-static const char default_frame[] =
-    "{name: chaos, number: 0, title: Random faults under traffic, backends: [local, netns, sim],\n"
-    " topology: default, target: leader,\n"
-    " triggers: [{name: crash, how: crash, text: for steps of your own that break}],\n"
-    " given: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
-    "         {step: look_on, within: 3s, text: calls have begun}],\n"
-    " when: [{step: faults, within: 15s, text: the faults came and went}],\n"
-    " then: [{step: traffic_off, within: 5s, text: no new calls},\n"
-    "        {step: look_on, within: 10s, text: the bound for a recovery has passed}],\n"
-    " finally: [{step: healthy, within: 30s, text: the cluster is healthy},\n"
-    "           {step: quiet, within: 60s, text: all calls are over and all records delivered},\n"
-    "           {step: settled, within: 20s, text: all nodes hold the same state}]}\n";
-
-static const char exact_frame[] =
-    "{name: seed, number: 0, title: Random faults on a random site, backends: [local, netns, "
-    "sim],\n"
-    " topology: default, target: leader, exact: true,\n"
-    " triggers: [{name: crash, how: crash, text: for steps of your own that break}],\n"
-    " given: [{step: look_on, within: 1s, text: the cluster has started}],\n"
-    " when: [{step: faults, within: 1s, text: the faults came and went}],\n"
-    " then: [{step: traffic_off, within: 5s, text: no new calls}],\n"
-    " finally: [{step: look_on, within: 1s, text: the bounds for a recovery have passed}]}\n";
-
-/* Messages are slow enough to be seen, and each holds at most one entry. */
-static const char classroom_frame[] =
-    "{name: classroom, number: 0, title: A cluster in the classroom, backends: [sim],\n"
-    " topology: classroom, seed: 1, target: leader, exact: true,\n"
-    " triggers: [{name: crash, how: crash, text: for steps that break}],\n"
-    " raft_trace: true, raft_latency: 10ms, raft_batch: 1,\n"
-    " given: [{step: healthy, within: 30s, text: the cluster is healthy}]}\n";
-
-struct scenario *scenario_file_frame(void)
-{
-    return scenario_file_parts(default_frame);
-}
-
-struct scenario *scenario_file_exact_frame(void)
-{
-    struct scenario *s = scenario_file_parts(exact_frame);
-    s->topology[0] = '\0';
-    return s;
-}
-
-struct scenario *scenario_file_parts(const char *text)
-{
-    struct yaml_file f;
-    void *data = NULL;
-
-    enum err err = yaml_file_open_text(&f, "frame", text, stderr);
-    if (err == ERR_OK) {
-        err = yaml_schema_read(&f, &short_schema, &data);
-    }
-    ASSERT(err == ERR_OK);
-    yaml_file_close(&f);
-    return data;
-}
-
-struct scenario *scenario_file_classroom_frame(void)
-{
-    return scenario_file_parts(classroom_frame);
-}
-
-bool scenario_file_is_of_chaos(const struct scenario *s)
-{
-    for (uint32_t i = 0; i < s->faults_count; i++) {
-        char printed[FAULT_PARAMS_LEN];
-        scenario_entries_time(scenario_entries_us(s->faults[i].at), printed);
-        if (strcmp(s->faults[i].at, printed) != 0) {
-            return false;
-        }
-    }
-    return strcmp(s->name, "chaos") == 0;
-}
-
-bool scenario_file_is_random(const struct scenario *s)
-{
-    return scenario_is_drawn(s) || scenario_file_is_of_chaos(s);
-}
 
 void scenario_file_drop_local(struct scenario *s)
 {

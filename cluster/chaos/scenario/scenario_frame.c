@@ -1,6 +1,5 @@
 #include "cluster/chaos/scenario/scenario_frame.h"
 
-#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/lab/breaking/target.h"
@@ -12,47 +11,87 @@
 #define UNNAMED         "exercise"
 #define EXERCISE_WITHIN "20s"
 
-#define CRASH_TRIGGER \
-    "triggers: [{name: crash, how: crash, text: for steps of your own that break}]"
+#define COUNT(a) ((uint32_t)(sizeof(a) / sizeof(a)[0]))
+
+/* Give `s` a copy of the array `defaults` as its `list`, unless it has one. */
+#define TAKE_IF_MISSING(s, list, defaults)                                                 \
+    do {                                                                                   \
+        if ((s)->list##_count == 0) {                                                      \
+            (s)->list = memory_append(NULL, &(s)->list##_count, defaults, COUNT(defaults), \
+                                      sizeof(defaults)[0]);                                \
+        }                                                                                  \
+    } while (0)
+
+/* -- The defaults. -- */
+
+/* clang-format off */
+#define STEP(kind, limit, words) {.step = SCENARIO_##kind, .within = limit, .text = words}
+/* clang-format on */
+#define HEALTHY     STEP(HEALTHY, "30s", "the cluster is healthy")
+#define TRAFFIC_OFF STEP(TRAFFIC_OFF, "5s", "no new calls")
+#define RECOVERY    STEP(LOOK_ON, "10s", "the bound for a recovery has passed")
+#define QUIET       STEP(QUIET, "60s", "all calls are over and all records delivered")
+#define SETTLED     STEP(SETTLED, "20s", "all nodes hold the same state")
+
+static const char all_backends[][NAME_LEN] = {"local", "netns", "sim"};
+static const char sim_backend[][NAME_LEN] = {"sim"};
+static const struct scenario_trigger crash[] = {
+    {.name = "crash", .how = FAULT_CRASH, .text = "for steps of your own that break"}};
+
+static const struct scenario_step given_calls[] = {HEALTHY,
+                                                   STEP(LOOK_ON, "3s", "calls have begun")};
+static const struct scenario_step when_faults[] = {STEP(FAULTS, "15s", "the faults came and went")};
+static const struct scenario_step then_calm[] = {TRAFFIC_OFF, RECOVERY};
+static const struct scenario_step then_with_calls[] = {RECOVERY};
+static const struct scenario_step finally_rest[] = {HEALTHY, QUIET, SETTLED};
 
 /* A file that has steps in place of a list of faults may leave those faults on. */
-static const char repair_frame[] =
-    "{finally: [{step: heal, within: 10s, text: nothing is broken any more},\n"
-    "           {step: traffic_off, within: 5s, text: no new calls},\n"
-    "           {step: healthy, within: 30s, text: the cluster is healthy},\n"
-    "           {step: quiet, within: 60s, text: all calls are over and all records delivered},\n"
-    "           {step: settled, within: 20s, text: all nodes hold the same state}]}\n";
+static const struct scenario_step finally_repair[] = {
+    STEP(HEAL, "10s", "nothing is broken any more"), TRAFFIC_OFF, HEALTHY, QUIET, SETTLED};
+
+static const struct scenario_step seed_given[] = {STEP(LOOK_ON, "1s", "the cluster has started")};
+static const struct scenario_step seed_when[] = {STEP(FAULTS, "1s", "the faults came and went")};
+static const struct scenario_step seed_then[] = {TRAFFIC_OFF};
+static const struct scenario_step seed_finally[] = {
+    STEP(LOOK_ON, "1s", "the bounds for a recovery have passed")};
+
+static const struct scenario_step classroom_given[] = {HEALTHY};
+
+static const struct scenario_step exercise_given[] = {
+    {.step = SCENARIO_LEAD,
+     .target = SCENARIO_SERVERS_FIRST,
+     .within = EXERCISE_WITHIN,
+     .text = SCENARIO_SERVERS_FIRST " is elected"}};
 
 /* It heals nothing: what the steps have left is the answer. */
-static const char exercise_frame[] =
-    "{backends: [local, netns, sim], target: leader, " CRASH_TRIGGER ",\n"
-    " given: [{step: lead, target: " SCENARIO_SERVERS_FIRST ", within: 20s,\n"
-    "          text: " SCENARIO_SERVERS_FIRST " is elected}],\n"
-    " when: [{step: faults, within: 15s, text: the faults came and went}],\n"
-    " finally: [{step: settled, within: 20s, text: the servers run on}],\n"
-    " promises: [\n"
-    "  {id: ELECTION-SAFETY, judge: election_safety,\n"
-    "   text: 'Election Safety: a term has at most one leader.'},\n"
-    "  {id: LEADER-APPEND-ONLY, judge: leader_append_only,\n"
-    "   text: 'Leader Append-Only: a leader only adds to its log, and never changes an entry.'},\n"
-    "  {id: LOG-MATCHING, judge: log_matching,\n"
-    "   text: 'Log Matching: logs with an entry of the same number and term are equal up to "
-    "it.'},\n"
-    "  {id: LEADER-COMPLETENESS, judge: leader_completeness,\n"
-    "   text: 'Leader Completeness: a new leader has every committed entry.'},\n"
-    "  {id: STATE-MACHINE-SAFETY, judge: state_machine_safety,\n"
-    "   text: 'State Machine Safety: no two servers apply different entries with the same "
-    "number.'}]}\n";
+static const struct scenario_step exercise_finally[] = {
+    STEP(SETTLED, EXERCISE_WITHIN, "the servers run on")};
 
-#define TAKE_IF_MISSING(s, frame, list)                \
-    do {                                               \
-        if ((s)->list##_count == 0) {                  \
-            (s)->list = (frame)->list;                 \
-            (s)->list##_count = (frame)->list##_count; \
-            (frame)->list = NULL;                      \
-            (frame)->list##_count = 0;                 \
-        }                                              \
-    } while (0)
+static const struct promise safety_properties[] = {
+    {.id = "ELECTION-SAFETY",
+     .judge = "election_safety",
+     .text = "Election Safety: a term has at most one leader."},
+    {.id = "LEADER-APPEND-ONLY",
+     .judge = "leader_append_only",
+     .text = "Leader Append-Only: a leader only adds to its log, and never changes an entry."},
+    {.id = "LOG-MATCHING",
+     .judge = "log_matching",
+     .text = "Log Matching: logs with an entry of the same number and term are equal up to it."},
+    {.id = "LEADER-COMPLETENESS",
+     .judge = "leader_completeness",
+     .text = "Leader Completeness: a new leader has every committed entry."},
+    {.id = "STATE-MACHINE-SAFETY",
+     .judge = "state_machine_safety",
+     .text = "State Machine Safety: no two servers apply different entries with the same number."}};
+
+/* -- What every file gets. -- */
+
+static void take_text(char *text, size_t size, const char *fallback)
+{
+    if (text[0] == '\0') {
+        snprintf(text, size, "%s", fallback);
+    }
+}
 
 /* The name of the file without its ending, if a scenario may be called so. */
 static void complete_name(struct scenario *s, const char *path)
@@ -68,37 +107,26 @@ static void complete_name(struct scenario *s, const char *path)
     if (unnamed && (!name_is_scenario(s->name) || is_special)) {
         snprintf(s->name, sizeof s->name, UNNAMED);
     }
-    if (s->title[0] == '\0') {
-        snprintf(s->title, sizeof s->title, "%s", s->name);
-    }
+    take_text(s->title, sizeof s->title, s->name);
 }
 
-/* Slow Raft down as the classroom does, except where the file says otherwise. */
+/* Messages become slow enough to be seen, and each holds at most one entry. */
 static void slow_down(struct scenario *s)
 {
-    struct scenario *classroom = scenario_file_classroom_frame();
     s->exact = true;
     s->raft_trace = true;
-
     if (s->raft_batch == 0) {
-        s->raft_batch = classroom->raft_batch;
+        s->raft_batch = 1;
     }
-    if (s->raft_latency[0] == '\0') {
-        memcpy(s->raft_latency, classroom->raft_latency, sizeof s->raft_latency);
-    }
-    if (s->seed[0] == '\0') {
-        memcpy(s->seed, classroom->seed, sizeof s->seed);
-    }
-    scenario_file_free(&classroom);
+    take_text(s->raft_latency, sizeof s->raft_latency, "10ms");
+    take_text(s->seed, sizeof s->seed, "1");
 }
 
-static void take_head(struct scenario *s, struct scenario *frame)
+static void complete_head(struct scenario *s)
 {
-    if (s->target[0] == '\0') {
-        memcpy(s->target, frame->target, sizeof s->target);
-    }
-    TAKE_IF_MISSING(s, frame, backends);
-    TAKE_IF_MISSING(s, frame, triggers);
+    take_text(s->target, sizeof s->target, "leader");
+    TAKE_IF_MISSING(s, backends, all_backends);
+    TAKE_IF_MISSING(s, triggers, crash);
 }
 
 /* -- An exercise. -- */
@@ -113,10 +141,10 @@ static bool has_promise(const struct scenario *s, const struct promise *p)
     return false;
 }
 
-static void add_promises(struct scenario *s, const struct scenario *frame)
+static void add_safety_properties(struct scenario *s)
 {
-    for (uint32_t i = 0; i < frame->promises_count && s->promises_count < PROMISES_MAX; i++) {
-        const struct promise *p = &frame->promises[i];
+    for (uint32_t i = 0; i < COUNT(safety_properties) && s->promises_count < PROMISES_MAX; i++) {
+        const struct promise *p = &safety_properties[i];
         if (!has_promise(s, p)) {
             s->promises = memory_append(s->promises, &s->promises_count, p, 1, sizeof *p);
         }
@@ -131,12 +159,8 @@ static void complete_steps(struct scenario_step *steps, uint32_t n)
             continue;
         }
 
-        if (step->within[0] == '\0') {
-            snprintf(step->within, sizeof step->within, EXERCISE_WITHIN);
-        }
-        if (step->text[0] == '\0') {
-            snprintf(step->text, sizeof step->text, "%s", scenario_steps_word(step));
-        }
+        take_text(step->within, sizeof step->within, EXERCISE_WITHIN);
+        take_text(step->text, sizeof step->text, scenario_steps_word(step));
     }
 }
 
@@ -166,10 +190,9 @@ static bool begins_with_election(const struct scenario *s)
 
 static void complete_exercise(struct scenario *s)
 {
-    struct scenario *frame = scenario_file_parts(exercise_frame);
     s->start_together = true;
-    take_head(s, frame);
-    add_promises(s, frame);
+    complete_head(s);
+    add_safety_properties(s);
 
     /* A file that measures something gets Raft at its own speed. */
     const bool measures = s->faults_count > 0 || s->writes + s->reads > 0;
@@ -178,13 +201,12 @@ static void complete_exercise(struct scenario *s)
     }
 
     if (s->logs_count == 0 && !begins_with_election(s)) {
-        TAKE_IF_MISSING(s, frame, given);
+        TAKE_IF_MISSING(s, given, exercise_given);
     }
     if (s->faults_count > 0) {
-        TAKE_IF_MISSING(s, frame, when);
+        TAKE_IF_MISSING(s, when, when_faults);
     }
-    TAKE_IF_MISSING(s, frame, finally);
-    scenario_file_free(&frame);
+    TAKE_IF_MISSING(s, finally, exercise_finally);
 
     complete_steps(s->given, s->given_count);
     complete_steps(s->when, s->when_count);
@@ -240,48 +262,50 @@ static bool needs_traffic(const struct scenario *s, const struct scenario_step *
     return false;
 }
 
-static void leave_traffic_on(struct scenario_step *steps, uint32_t *n)
+/* While the cluster became healthy, a leader would make the given logs equal. But exact faults
+ * cannot wait, and would be skipped for lack of a quorum. */
+static bool begins_at_once(const struct scenario *s)
 {
-    uint32_t kept = 0;
-    for (uint32_t i = 0; i < *n; i++) {
-        if (steps[i].step != SCENARIO_TRAFFIC_OFF) {
-            steps[kept++] = steps[i];
-        }
+    const bool cannot_wait = s->exact && s->faults_count > 0;
+    return s->given_count == 0 && s->logs_count > 0 && !begins_with_role(s) && !cannot_wait;
+}
+
+/* A lesson or a file with actions ends where it says. */
+static void complete_classroom(struct scenario *s)
+{
+    TAKE_IF_MISSING(s, backends, sim_backend);
+    complete_head(s);
+
+    if (begins_at_once(s)) {
+        s->start_together = true;
+    } else {
+        TAKE_IF_MISSING(s, given, classroom_given);
     }
-    *n = kept;
 }
 
 static void complete_scenario(struct scenario *s)
 {
-    const bool classroom = s->lesson > 0 || s->actions_count > 0;
-    struct scenario *frame = classroom ? scenario_file_classroom_frame() : scenario_file_frame();
-    const bool has_steps =
-        !classroom && s->when_count > 0 && s->faults_count == 0 && !s->is_experiment;
+    const bool has_steps = s->when_count > 0 && s->faults_count == 0 && !s->is_experiment;
     s->breaks_nothing = has_steps && !is_meant_to_break(s);
-    take_head(s, frame);
+    complete_head(s);
 
-    /* While the cluster became healthy, a leader would make the given logs equal. But exact faults
-     * cannot wait, and would be skipped for lack of a quorum. */
-    const bool cannot_wait = s->exact && s->faults_count > 0;
-    if (s->logs_count == 0 || begins_with_role(s) || cannot_wait) {
-        TAKE_IF_MISSING(s, frame, given);
-    } else if (s->given_count == 0) {
+    if (begins_at_once(s)) {
         s->start_together = true;
+    } else {
+        TAKE_IF_MISSING(s, given, given_calls);
     }
+    TAKE_IF_MISSING(s, when, when_faults);
 
     if (needs_traffic(s, s->finally, s->finally_count)) {
-        leave_traffic_on(frame->then, &frame->then_count);
+        TAKE_IF_MISSING(s, then, then_with_calls);
+    } else {
+        TAKE_IF_MISSING(s, then, then_calm);
     }
     if (has_steps) {
-        struct scenario *repair = scenario_file_parts(repair_frame);
-        TAKE_IF_MISSING(s, repair, finally);
-        scenario_file_free(&repair);
+        TAKE_IF_MISSING(s, finally, finally_repair);
+    } else {
+        TAKE_IF_MISSING(s, finally, finally_rest);
     }
-
-    TAKE_IF_MISSING(s, frame, when);
-    TAKE_IF_MISSING(s, frame, then);
-    TAKE_IF_MISSING(s, frame, finally);
-    scenario_file_free(&frame);
 }
 
 void scenario_frame_complete(struct scenario *s, const char *path)
@@ -293,7 +317,48 @@ void scenario_frame_complete(struct scenario *s, const char *path)
 
     if (scenario_is_exercise(s)) {
         complete_exercise(s);
+    } else if (s->lesson > 0 || s->actions_count > 0) {
+        complete_classroom(s);
     } else {
         complete_scenario(s);
     }
+}
+
+/* -- Scenarios without a file. -- */
+
+static struct scenario *new_scenario(const char *name, const char *title, const char *topology)
+{
+    struct scenario *s = memory_new(1, sizeof *s);
+    take_text(s->name, sizeof s->name, name);
+    take_text(s->title, sizeof s->title, title);
+    take_text(s->topology, sizeof s->topology, topology);
+    return s;
+}
+
+struct scenario *scenario_frame_chaos(void)
+{
+    struct scenario *s = new_scenario("chaos", "Random faults under traffic", "default");
+    complete_scenario(s);
+    return s;
+}
+
+struct scenario *scenario_frame_seed(void)
+{
+    struct scenario *s = new_scenario("seed", "Random faults on a random site", "");
+    s->exact = true;
+    complete_head(s);
+
+    TAKE_IF_MISSING(s, given, seed_given);
+    TAKE_IF_MISSING(s, when, seed_when);
+    TAKE_IF_MISSING(s, then, seed_then);
+    TAKE_IF_MISSING(s, finally, seed_finally);
+    return s;
+}
+
+struct scenario *scenario_frame_classroom(void)
+{
+    struct scenario *s = new_scenario("classroom", "A cluster in the classroom", "classroom");
+    slow_down(s);
+    complete_classroom(s);
+    return s;
 }

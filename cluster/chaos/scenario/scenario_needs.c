@@ -233,16 +233,6 @@ bool scenario_needs_one_of_two(const struct topology *t)
     return servers == 2 && nodes(t) == 2 && topology_has_islands(t);
 }
 
-static bool begins_healthy(const struct scenario *s)
-{
-    for (uint32_t i = 0; i < s->given_count; i++) {
-        if (s->given[i].step == SCENARIO_HEALTHY && s->given[i].under[0] == '\0') {
-            return true;
-        }
-    }
-    return false;
-}
-
 enum scenario_needs_links scenario_needs_links(const struct scenario *s, const struct topology *t)
 {
     const int64_t trip_us = 2 * max(scenario_entries_us(s->link_latency), 0);
@@ -253,6 +243,6 @@ enum scenario_needs_links scenario_needs_links(const struct scenario *s, const s
 
     /* A leader looks at its timer only with each heartbeat, so it may last that much longer. */
     const int64_t last_us = t->timers.raft_election.us + 3 * t->timers.raft_heartbeat.us / 2;
-    return trip_us - jitter_us > last_us && begins_healthy(s) ? SCENARIO_NEEDS_LINKS_HOPELESS
-                                                              : SCENARIO_NEEDS_LINKS_DOUBTFUL;
+    return trip_us - jitter_us > last_us ? SCENARIO_NEEDS_LINKS_HOPELESS
+                                         : SCENARIO_NEEDS_LINKS_DOUBTFUL;
 }

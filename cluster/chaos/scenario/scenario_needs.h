@@ -66,7 +66,7 @@ bool scenario_needs_one_of_two(const struct topology *t);
 enum scenario_needs_links {
     SCENARIO_NEEDS_LINKS_FAST,
     SCENARIO_NEEDS_LINKS_DOUBTFUL,
-    SCENARIO_NEEDS_LINKS_HOPELESS /* and the step `healthy` under `given` can never end */
+    SCENARIO_NEEDS_LINKS_HOPELESS /* no leader lasts */
 };
 #define SCENARIO_NEEDS_LINKS_ADVICE                                                            \
     "lower `link_latency`, or raise `raft.election_timeout` in the topology above twice that " \

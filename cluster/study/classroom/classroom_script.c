@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/number.h"
@@ -26,7 +27,7 @@ static int name_topology(struct scenario *s, const char *topology)
 int classroom_script_init(struct classroom_script *s, const char *topology, const char *scenario)
 {
     const struct scenario *source = NULL;
-    *s = (struct classroom_script){.frame = scenario_file_classroom_frame(), .seed = 1};
+    *s = (struct classroom_script){.frame = scenario_frame_classroom(), .seed = 1};
     if (scenario == NULL) {
         source = s->frame;
     } else {
@@ -49,7 +50,7 @@ int classroom_script_init(struct classroom_script *s, const char *topology, cons
     (void)number_read(own->seed, UINT64_MAX - 1, &s->seed);
     snprintf(own->seed, sizeof own->seed, "%llu", (unsigned long long)s->seed);
 
-    if (topology == NULL && (scenario_has_site(own) || scenario_is_exercise(own))) {
+    if (topology == NULL && scenario_has_own_cluster(own)) {
         return OUTCOME_DONE;
     }
     return name_topology(own, topology != NULL ? topology : source->topology);

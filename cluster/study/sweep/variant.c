@@ -3,13 +3,12 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
-#include "cluster/chaos/scenario/scenario_servers.h"
+#include "cluster/chaos/scenario/scenario_setup.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/run_settings.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/site/topology_notes.h"
-#include "cluster/site/topology_text.h"
 #include "cluster/site/yaml_edit.h"
 #include "cluster/study/sweep/setting.h"
 #include "cluster/terminal/memory_text.h"
@@ -140,11 +139,7 @@ static int read_topology(const struct scenario *s, struct topology *t, char **re
     size_t length = 0;
     if (scenario_own_topology(s, t)) {
         FILE *out = memory_text(ret_text, &length);
-        if (scenario_is_exercise(s)) {
-            scenario_servers_write(out, s);
-        } else {
-            topology_text_write(out, t);
-        }
+        scenario_setup_write(out, s);
         memory_text_end(out);
         return OUTCOME_DONE;
     }

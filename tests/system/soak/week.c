@@ -17,6 +17,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_file.h"
+#include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/judge/recording/carried_events.h"
 #include "cluster/judge/recording/judged.h"
 #include "cluster/judge/recording/save.h"
@@ -352,7 +353,7 @@ int main(int argc, char **argv)
     w.seed = strtoull(argv[3], NULL, 10);
 
     /* The first scenario only waits until the cluster is healthy. */
-    struct scenario *start = scenario_file_frame();
+    struct scenario *start = scenario_frame_chaos();
     struct scenario given = *start;
     given.when_count = given.then_count = given.finally_count = 0;
     given.lookups = 1;

@@ -1,0 +1,166 @@
+#include "cluster/chaos/scenario/scenario_setup.h"
+
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_servers.h"
+#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/site/topology_text.h"
+#include "node/base/design.h"
+#include "node/base/memory.h"
+#include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
+
+#include <string.h>
+
+/* -- The settings. -- */
+
+/* Whether `rehome chaos` wrote the list of faults. Its files have never had a key for that, so they
+ * are known by the frame's name and by the form of their times. */
+static bool is_of_chaos(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        char printed[FAULT_PARAMS_LEN];
+        scenario_entries_time(scenario_entries_us(s->faults[i].at), printed);
+        if (strcmp(s->faults[i].at, printed) != 0) {
+            return false;
+        }
+    }
+    return strcmp(s->name, "chaos") == 0;
+}
+
+static const char *why_unaudited(const struct scenario *s)
+{
+    if (s->raft_bug != SCENARIO_BUG_NONE) {
+        return "raft_bug breaks Raft on purpose";
+    }
+    if (s->logs_count > 0) {
+        return "the audit has not seen how the given logs were written";
+    }
+    return s->lesson != 0 ? "a lesson has the same checks as in the classroom" : NULL;
+}
+
+struct scenario_setup scenario_setup_of(const struct scenario *s, const struct topology *t)
+{
+    const bool holds_timers = raft_only(t) && s->lesson == 0;
+
+    /* A file that measures something needs all of its chance. */
+    const bool measures =
+        s->faults_count > 0 || s->writes + s->reads > 0 || s->link_jitter[0] != '\0';
+
+    /* Thousands of seeds are played, and nobody looks at their logs. */
+    const bool traces_logs = s->raft_trace || !scenario_is_seed(s);
+
+    return (struct scenario_setup){.is_paced = raft_only(t),
+                                   .is_watched = s->lesson > 0,
+                                   .holds_timers = holds_timers,
+                                   .has_one_answer = holds_timers && !measures,
+                                   .is_random = scenario_is_drawn(s) || is_of_chaos(s),
+                                   .traces_logs = traces_logs,
+                                   .unaudited = why_unaudited(s),
+                                   .lookups = scenario_lookups(s),
+                                   .writes = scenario_writes(s)};
+}
+
+/* -- The topology. -- */
+
+struct topology_change scenario_setup_change(const struct scenario *s)
+{
+    const bool has_fickle = s->fickle_percent != 0 || s->fickle_given;
+    return (struct topology_change){.snapshot_every = s->snapshot_every,
+                                    .fickle_percent = has_fickle ? &s->fickle_percent : NULL,
+                                    .partition = s->partition,
+                                    .witness = scenario_needs_witness(s)};
+}
+
+static void load_site(const struct scenario *s, const char *profile, uint64_t seed,
+                      struct topology *ret)
+{
+    scenario_topology(&s->site, profile, ret);
+    ret->traffic.fickle_percent = s->fickle_percent;
+
+    if (s->site.traffic_seed == 0 && !s->site.traffic_seed_given) {
+        ret->traffic.seed = seed;
+    }
+    if (s->snapshot_every != 0) {
+        ret->raft.snapshot_every = s->snapshot_every;
+    }
+    if (s->partition != NULL) {
+        ret->policies.partition = s->partition[0];
+    }
+}
+
+int scenario_setup_load(const struct scenario *s, const char *name, const char *profile,
+                        uint64_t seed, struct topology *ret)
+{
+    if (name == NULL && scenario_has_site(s)) {
+        load_site(s, profile, seed, ret);
+        return OUTCOME_DONE;
+    }
+
+    struct topology_change change = scenario_setup_change(s);
+    change.profile = profile;
+    change.seed = seed;
+    change.seed_set = true;
+    if (name == NULL && scenario_is_exercise(s)) {
+        return scenario_servers_topology(s, &change, ret) == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+    }
+
+    char path[WORKDIR_PATH_MAX];
+    TRY(cluster_run_topology(name != NULL ? name : s->topology, path, sizeof path));
+    const enum err err = topology_file_prepare(path, &change, stderr, ret, NULL, NULL);
+    return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
+}
+
+void scenario_setup_write(FILE *out, const struct scenario *s)
+{
+    if (scenario_is_exercise(s)) {
+        scenario_servers_write(out, s);
+        return;
+    }
+
+    struct topology *t = memory_new(1, sizeof *t);
+    scenario_topology(&s->site, NULL, t);
+    topology_text_write(out, t);
+    topology_deinit(t);
+    free(t);
+}
+
+/* -- What cannot work. -- */
+
+static bool begins_healthy(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->given_count; i++) {
+        if (s->given[i].step == SCENARIO_HEALTHY && s->given[i].under[0] == '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+int scenario_setup_admit(const struct scenario *s, const struct topology *t)
+{
+    if (!begins_healthy(s)) {
+        return OUTCOME_DONE;
+    }
+
+    if (scenario_needs_links(s, t) == SCENARIO_NEEDS_LINKS_HOPELESS) {
+        return outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
+                             "with link_latency %s the cluster can never become healthy: a round "
+                             "trip takes longer than a leader waits for its followers",
+                             s->link_latency);
+    }
+
+    PROC_SET_EACH (id, design_kind(t, PROC_PG)) {
+        const struct topology_proc *side = topology_proc_of(t, id);
+        const struct topology_proc *node = topology_proc_of(t, side->ctimanager_node);
+        if (node != NULL && !node->callmanager) {
+            return outcome_error(OUTCOME_CONFIG,
+                                 "in the topology, add callmanager to the services of that node, "
+                                 "or give the PG side another ctimanager",
+                                 "the cluster can never become healthy: %s uses the CTI Manager of "
+                                 "%s, which serves only beside a CallManager",
+                                 side->name, node->name);
+        }
+    }
+    return OUTCOME_DONE;
+}
