@@ -257,6 +257,8 @@ static void choose_kinds(void)
         }
     }
 
+    refuse_if(chaos_draw_kinds(draw.topology, draw.lose_quorum) == 0,
+              "every fault would cost this site its quorum; add --lose-quorum to allow that");
     refuse_if(draw.kinds == 0, "there is no kind of fault left to draw");
     if (end != left_out && words.faults == NULL && !run.quiet) {
         outcome_progress("not drawn here: %s; name one in --faults to see what it needs",

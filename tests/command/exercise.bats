@@ -172,6 +172,37 @@ refused() {
 }
 
 # bats test_tags=computes
+@test "exercise: the answer tells who steps down, each snapshot, a late vote, and what a change of the members came to" {
+    file 'servers: 3' 'raft: {snapshot_keeps: 1}' 'when:' '  - {step: break, target: S1, how: hang}' '  - {step: time_out, target: S2}' \
+        '  - {step: heal}' '  - {step: time_out, target: S2}' '  - {step: break, target: S3}' '  - {step: write, target: S2}' \
+        '  - {step: write, target: S2}' '  - {step: snapshot}' '  - {step: heal}' '  - {step: remove, target: S3}'
+    run -0 play
+    [[ "$output" == *"S1 answers only during the later step \`heal\`"*" heal"*"S1  steps down, as it meets term 3"* ]]
+    [[ "$output" == *"S2 leads, and a leader has no election timer"*"S2  takes a snapshot up to entry 5"* ]]
+    [[ "$output" == *"S3  installs the leader's snapshot up to entry 5"*"remove S3"*"S3 is a spare"* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: a step that cannot be done says why, and the logs stay as the steps have left them" {
+    file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: break, target: S2}, {step: time_out, target: S4}]'
+    run -3 play
+    [[ "$output" == *"time_out S4"*"S4 is a standby, and only a voter has an election timer"*"S2 down "* ]]
+}
+
+# bats test_tags=computes
+@test "exercise: Ctrl-C ends a long look_on" {
+    file 'servers: 7' 'when: [{step: look_on, within: 1000000s}]'
+    "$REHOME" scenario run ./mine.yaml --backend sim >said 2>&1 &
+    local run=$! code=0
+    eventually 30 grep -q "S1 is elected" said
+    kill -INT "$run"
+
+    eventually 10 grep -q interrupted said || kill -KILL "$run"
+    wait "$run" || code=$?
+    [ "$code" = 130 ]
+}
+
+# bats test_tags=computes
 @test "exercise: a broken safety property or a wrong expectation fails" {
     file 'logs: [{node: S1, terms: [1, 2]}, {node: S2, terms: [1, 3]}, {node: S3, terms: [1]}]' 'raft_bug: counts-old-terms' 'when:' \
         '  - {step: break, target: S2}' '  - {step: time_out, target: S1}' '  - {step: until, text: S1 commits up to entry 2}' \

@@ -127,3 +127,80 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
         "$REHOME" sweep ./mine.yaml --vary "$setting" --jobs 1 --quiet --json | jq_true '[.rows[].figures.snapshots_installed.mean] == [1, 0]'
     done
 }
+
+# bats test_tags=computes
+@test "own files: traffic under given waits for a short call, and goes on where nobody answers" {
+    local given='given: [{step: healthy, within: 30s, text: ready}, {step: traffic, count: 10, within: 100ms, text: calls}]'
+    file "$(site 1)" "$given" "$CRASH"
+    run -0 play
+    [[ "$output" == *"ok    calls: "*"legs are up"* ]]
+
+    file "$(site 1)" "$given" "$CRASH" 'fickle_percent: 100'
+    run -0 play
+    [[ "$output" == *"WARN  calls: calls are made, but hardly any is answered"* ]]
+
+    # After a fault, the same wait is a statement about the cluster.
+    file "$(site 1)" "$CRASH" 'fickle_percent: 100' 'then: [{step: traffic, count: 1, within: 1s, text: calls}]'
+    run -1 play --quiet
+    [[ "$output" == *"lower \`fickle_percent\`"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: a crash during a long cut comes on time, and waits for the end of a short one" {
+    file "$(site 1)" 'faults: [{at: 0s, for: 30s, fault: partition, sides: sub1 / rest}, {at: 2s, for: 2s, fault: crash, target: sub1}]'
+    play --quiet --json | jq_true '.verdict == "pass" and .put_off == "" and .faults[1].at_ms - .faults[0].at_ms < 2500'
+
+    sed -i 's/for: 30s/for: 5s/' mine.yaml
+    play --quiet --json | jq_true '.verdict == "pass" and (.put_off | test("was put off until 5"))'
+}
+
+# bats test_tags=computes
+@test "own files: a node that the site can never do without is named before the run" {
+    file 'servers: 2' 'when: [{step: remove, target: S2}]'
+    for backend in sim local; do
+        run -78 "$REHOME" scenario run ./mine.yaml --backend "$backend"
+        [[ "$output" == *"S2 can never be removed: fewer than two voters"* ]]
+    done
+}
+
+# fails_with POLICY ADVICE STEP...: with that policy, these steps after a crash fail with that advice.
+fails_with() {
+    { cat "$SMALL"; echo "policies: {$1}"; } >site.yaml
+    file 'topology: site.yaml' 'faults: [{at: 0s, for: 3s, fault: crash, target: "all:nodes"}]' "then: [${*:3}]"
+    run -1 play --quiet
+    [[ "$output" == *"next: "*"$2"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: a step that fails by a policy or an earlier step names that cause, and restart leaves such waits out" {
+    fails_with 'login: manual' 'login: auto' '{step: routed, within: 3s, text: a call}'
+    fails_with 'login: auto' "lower its \`count\`" '{step: healthy, within: 30s, text: ready},' \
+        '{step: rest, count: 20, within: 30s, text: pause}, {step: routed, within: 3s, text: a call}'
+
+    { cat "$SMALL"; echo 'policies: {fallback: manual, login: manual}'; } >site.yaml
+    file 'topology: site.yaml' 'faults: [{at: 0s, for: 3s, fault: crash, target: sub1}]' 'then: [{step: phones_home, within: 3s, text: home}]'
+    run -1 play --quiet
+    [[ "$output" == *"next: With \`fallback: manual\`"* ]]
+
+    file 'topology: site.yaml' 'when: [{step: restart, within: 20s, text: every server restarts}]'
+    run -0 play --quiet
+}
+
+# bats test_tags=computes
+@test "own files: where all phones have registered before the first quorum, the run lets one register again, or says so" {
+    file "$(site 1 'islands: true')" 'link_latency: 70ms' 'when: [{step: break, target: pga}]'
+    run -0 play
+    [[ "$output" == *"the run went on until its checks had something to judge"* ]]
+
+    printf '%s\n' 'then: [{step: look_on, within: 5s, text: it is down}, {step: heal}]' 'actions: [{at: 40s, step: end}]' >>mine.yaml
+    run -3 play --quiet
+    [[ "$output" == *"REG-1: "*"next: "*"the step \`register\`"* ]]
+}
+
+@test "own files: chaos on two servers without a PG says which option allows a fault" {
+    printf '%s\n' 'name: two' 'profile: lab' 'recorders: [{name: recorder, host: 9}]' 'nodes:' \
+        '  - {name: pub, role: publisher, host: 1, services: []}' '  - {name: sub1, role: subscriber, host: 2, services: []}' >site.yaml
+    run -64 "$REHOME" chaos --topology site.yaml --backend sim --print
+    [[ "$output" == *"add --lose-quorum"* ]]
+    run -0 "$REHOME" chaos --topology site.yaml --backend sim --print --lose-quorum
+}

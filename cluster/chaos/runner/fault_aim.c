@@ -19,6 +19,7 @@
 #define ADVICE_MOMENT \
     "Let another fault bring the moment about, and add `lose_quorum: true` if both hit nodes."
 #define ADVICE_TARGET "Give it another target or another `at` in the scenario file."
+#define ADVICE_WIPE   "Leave `wipe` out in the scenario file, or give the fault another target."
 
 struct hindrance {
     const char *why; /* NULL: there is none */
@@ -70,8 +71,11 @@ static bool keeps_quorum(const struct scenario_step_state *st, const struct scen
     return members_majority(st->cluster_status->members, well & ~lost);
 }
 
-/* Two faults of one process cannot be undone separately. Cuts can, but their effects would mix. */
-static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f)
+/* Two faults of one process cannot be undone separately. A cut can, but the effects would mix, so
+ * it is kept apart from the other fault if a wait can do that. A person who writes a crash into the
+ * first seconds of a long cut means both at once. */
+static bool collides(const struct scenario_step_state *st, const struct scenario_fault *f,
+                     int64_t deadline_us)
 {
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault *other = &st->faults[i];
@@ -81,7 +85,9 @@ static bool collides(const struct scenario_step_state *st, const struct scenario
         }
 
         const bool cut = !proc_id_some(f->target) || !proc_id_some(other->target);
-        if ((core_of(other) & core_of(f)) != 0 && !(cut && st->scenario->exact)) {
+        const bool outlasts = other->until_us == 0 || other->until_us > deadline_us;
+        const bool may_overlap = st->scenario->exact || (outlasts && !st->setup.is_random);
+        if ((core_of(other) & core_of(f)) != 0 && !(cut && may_overlap)) {
             return true;
         }
     }
@@ -108,10 +114,11 @@ static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 }
 
 static struct hindrance hindrance_of(const struct scenario_step_state *st,
-                                     const struct scenario_entry *e, const struct scenario_fault *f)
+                                     const struct scenario_entry *e, const struct scenario_fault *f,
+                                     int64_t deadline_us)
 {
     const struct scenario *s = st->scenario;
-    if (!e->overlap && collides(st, f)) {
+    if (!e->overlap && collides(st, f, deadline_us)) {
         return (struct hindrance){"has another fault",
                                   has_cut(st, f) ? ADVICE_OVERLAP : ADVICE_TIME};
     }
@@ -202,10 +209,11 @@ static struct scenario_fault fault_of(const struct scenario_entry *e)
 }
 
 int fault_aim_now(const struct scenario_step_state *st, const struct scenario_entry *e,
-                  struct proc_id subject, struct scenario_fault *ret, const char **ret_advice)
+                  struct proc_id subject, int64_t deadline_us, struct scenario_fault *ret,
+                  const char **ret_advice)
 {
     *ret = fault_of(e);
-    *ret_advice = ADVICE_TARGET;
+    *ret_advice = e->wipe ? ADVICE_WIPE : ADVICE_TARGET;
     if (e->upon != SCENARIO_MOMENT_NONE && !proc_id_some(subject)) {
         *ret_advice = ADVICE_MOMENT;
         return outcome_error(OUTCOME_NO, NULL, "no %s came at which it could be made",
@@ -224,7 +232,7 @@ int fault_aim_now(const struct scenario_step_state *st, const struct scenario_en
     }
     TRY(find_target(st, e, ret));
 
-    const struct hindrance hindrance = hindrance_of(st, e, ret);
+    const struct hindrance hindrance = hindrance_of(st, e, ret, deadline_us);
     if (hindrance.why != NULL) {
         *ret_advice = hindrance.advice;
         return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, hindrance.why);
@@ -260,6 +268,7 @@ static void end_faults(struct scenario_step_state *st, int64_t at_us)
 static struct hindrance foresee(struct scenario_step_state *paper, const struct scenario_entry *e)
 {
     const int64_t at_us = scenario_entries_us(e->at);
+    const int64_t deadline_us = at_us + patience_us(paper);
     struct scenario_fault f = fault_of(e);
     const bool named = e->fault == FAULT_ENTRY || !names_a_role(&paper->cluster->topology, f.whom);
     if (!named || e->upon != SCENARIO_MOMENT_NONE || find_target(paper, e, &f) != OUTCOME_DONE) {
@@ -267,15 +276,15 @@ static struct hindrance foresee(struct scenario_step_state *paper, const struct 
     }
 
     end_faults(paper, at_us);
-    if (hindrance_of(paper, e, &f).why == NULL) {
+    if (hindrance_of(paper, e, &f, deadline_us).why == NULL) {
         f.until_us = at_us + scenario_entries_us(e->lasts);
         paper->faults[paper->faults_n++] = f;
         return (struct hindrance){NULL, NULL};
     }
 
     struct scenario_step_state later = *paper;
-    end_faults(&later, at_us + patience_us(paper));
-    return hindrance_of(&later, e, &f);
+    end_faults(&later, deadline_us);
+    return hindrance_of(&later, e, &f, deadline_us);
 }
 
 void fault_aim_foresee(const struct scenario_step_state *st)

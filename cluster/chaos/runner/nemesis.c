@@ -203,7 +203,7 @@ static int try_one(struct nemesis *n, uint32_t i)
     struct scenario_fault f;
     int64_t at_us = 0;
     const char *advice = NULL;
-    int code = fault_aim_now(st, e, n->subjects[i], &f, &advice);
+    int code = fault_aim_now(st, e, n->subjects[i], deadline_us(n, i), &f, &advice);
     if (code == OUTCOME_DONE) {
         scenario_break_note_active(st, &f);
         scenario_break_allow_split(st);

@@ -3,8 +3,9 @@
  *
  * A fault waits while no process has its target role, while its target has another fault, and while
  * it would leave no majority of the nodes unaffected. Later faults go ahead meanwhile, and the
- * verdict says that it was put off. A fault with `upon` waits for its moment (fault_moment.h), also
- * in an exact scenario.
+ * verdict says that it was put off. In a person's file, a cut overlaps another fault if waiting
+ * could not part the two. A fault with `upon` waits for its moment (fault_moment.h), also in an
+ * exact scenario.
  *
  * In an exact scenario nothing waits, and by default nothing is written. A fault
  * begins and ends at its microsecond, or is left out. Cuts may overlap any other fault, and the

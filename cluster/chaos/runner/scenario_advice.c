@@ -1,7 +1,11 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 
+#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
+#include "node/base/minmax.h"
+
+#define ENDLESS_TRANSFERS_PERCENT 80 /* a call then meets five agents on average */
 
 static void warn_of_lack(const struct topology *t, const struct scenario_step *steps, uint32_t n)
 {
@@ -31,34 +35,79 @@ void scenario_advice_foresee(const struct scenario_step_state *st)
     warn_of_lack(t, s->finally, s->finally_count);
 }
 
+/* For a step that waits for a call. NULL if nothing in the file or the site explains the wait. */
+static const char *advise_on_calls(const struct scenario_step_state *st)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (st->traffic_off) {
+        return "No call begins after `traffic_off`, so put this step before that one.";
+    }
+    if (st->rested > 0 && st->rested >= topology_agents_total(t)) {
+        return "A step `rest` has left no agent ready, so lower its `count`, or leave this step "
+               "out.";
+    }
+    if (t->policies.login != LOGIN_AUTO &&
+        st->cluster_status->agents_logged_in < topology_agents_total(t)) {
+        return "Agents who lost their phones stay logged out, so give the site `login: auto`, or "
+               "leave this step out.";
+    }
+    if (t->traffic.fickle_percent > 0) {
+        return "If fickle callers and agents leave too few calls, lower `fickle_percent`, or raise "
+               "the step's `within`.";
+    }
+    return NULL;
+}
+
+/* Whether the servers have no leader because their requests for votes keep crossing. */
+static bool splits_votes(const struct scenario_step_state *st)
+{
+    const int64_t latency_us = max(scenario_entries_us(st->scenario->link_latency), 0) +
+                               max(scenario_entries_us(st->scenario->raft_latency), 0);
+    return st->faults_n == 0 && !proc_id_some(st->cluster_status->leader) &&
+           latency_us > st->cluster->topology.timers.raft_spread.us;
+}
+
 static const char *advise_on_timeout(const struct scenario_step_state *st,
                                      const struct scenario_step *step)
 {
+    const struct topology *t = &st->cluster->topology;
     const enum scenario_requires need = scenario_steps_need(st->scenario, step);
     const bool needs_calls = need == SCENARIO_REQUIRES_CALLS || need == SCENARIO_REQUIRES_CALLERS;
+    const bool needs_home = step->step == SCENARIO_HOME || step->step == SCENARIO_PHONES_HOME;
     const bool awaits_loss = step->step == SCENARIO_NO_QUORUM || step->step == SCENARIO_REFUSED ||
                              step->step == SCENARIO_PG_NONE || step->step == SCENARIO_PG_MOVED;
 
     if (step->step == SCENARIO_READ) {
         return "If that answer is allowed here, change the step's `value`, or leave it out.";
     }
-    if (needs_calls && st->traffic_off) {
-        return "No call begins after `traffic_off`, so put this step before that one.";
+    if (step->step == SCENARIO_WRITE) {
+        return "If the node may refuse it here, give the step a `value`: a refusal then fails "
+               "nothing.";
+    }
+    if (needs_calls && advise_on_calls(st) != NULL) {
+        return advise_on_calls(st);
+    }
+    if (needs_home && t->policies.fallback == FALLBACK_MANUAL) {
+        return "With `fallback: manual` no device goes home by itself, so write `healthy` in place "
+               "of this step, or change that policy.";
     }
     if (step->step == SCENARIO_QUIET && !st->traffic_off) {
         return "New calls keep this step waiting, so put a step `traffic_off` before it.";
+    }
+    if (step->step == SCENARIO_QUIET && t->traffic.transfer_percent >= ENDLESS_TRANSFERS_PERCENT) {
+        return "Agents pass calls on again and again, so lower the site's `transfer_percent`.";
     }
     if (awaits_loss) {
         return "If the site rightly bears these faults, break more before this step, or leave it "
                "out.";
     }
-    if (needs_calls && st->cluster->topology.traffic.fickle_percent > 0) {
-        return "If fickle callers and agents leave too few calls, lower `fickle_percent`, or raise "
-               "the step's `within`.";
-    }
     if (st->faults_n > 0) {
         return "If the site cannot do that while the faults last, put a step `heal` before this "
                "one, or leave it out.";
+    }
+    if (splits_votes(st)) {
+        return "Messages take longer than the timeouts differ, which splits the votes, so raise "
+               "`raft.election_spread`, or lower the latency.";
     }
     return "If the site may take longer than that, raise the step's `within`.";
 }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+static const struct scenario_step register_phone = {.step = SCENARIO_REGISTER};
 static const struct scenario_step routed = {.step = SCENARIO_ROUTED, .within = "30s"};
 static const struct scenario_step traffic_off = {.step = SCENARIO_TRAFFIC_OFF};
 static const struct scenario_step quiet = {.step = SCENARIO_QUIET, .within = "120s"};
@@ -25,8 +26,9 @@ struct scenario_epilogue scenario_epilogue_plan(const struct scenario_phases *p,
     for (const struct check_result *r = results; r < results + n; r++) {
         if (r->decides && !r->blind) {
             epilogue.has_calls = epilogue.has_calls || is(r, "TCD-1");
-            epilogue.is_due =
-                epilogue.is_due || is(r, "TCD-1") || is(r, "LIVE-1") || is(r, "HOME-1");
+            epilogue.registers = epilogue.registers || is(r, "REG-1");
+            epilogue.is_due = epilogue.is_due || is(r, "TCD-1") || is(r, "REG-1") ||
+                              is(r, "LIVE-1") || is(r, "HOME-1");
         }
     }
     return epilogue;
@@ -47,6 +49,9 @@ int scenario_epilogue_play(struct scenario_phases *p, struct scenario_epilogue e
     struct scenario_step_state *st = &p->state;
     const struct scenario_step_ops *ops = st->ops;
 
+    if (epilogue.registers) {
+        (void)try_step(p, &register_phone);
+    }
     if (epilogue.has_calls && call_traffic_set(st->client, st->cluster, true) == OUTCOME_DONE) {
         st->traffic_off = false;
         p->delivered_us = 0;

@@ -10,6 +10,7 @@
 struct scenario_epilogue {
     bool is_due;
     bool has_calls; /* it begins with new calls, because none has left a record */
+    bool registers; /* it lets a phone register, because all did so without a quorum */
 };
 
 /* The epilogue for a run that was judged inconclusive. None is due if more time cannot help, or if

@@ -17,6 +17,9 @@
 #define USUAL_GAP_MS      1000
 #define LONGEST_GAP_TIMES 10
 
+/* Virtual time is cheap, so a simulated run that has not begun waits this much longer for a call. */
+#define FIRST_CALL_MS 120000
+
 /* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
 static bool needs_calls_over(const struct scenario_step *step)
 {
@@ -72,6 +75,9 @@ struct duration scenario_overtime_grant(struct scenario_step_state *st,
     const bool needs_phones = needs_calls_over(step) || step->step == SCENARIO_ROUTED;
     const bool real = st->ops->world == NULL;
 
+    if (step->step == SCENARIO_TRAFFIC && st->is_preparing && !real) {
+        more.us += duration_ms(FIRST_CALL_MS).us;
+    }
     if (needs_phones && real && call_traffic_end_by_hand(st->client, st->cluster)) {
         snprintf(st->detail, sizeof st->detail, "after the calls by hand were hung up");
         more.us += within.us;

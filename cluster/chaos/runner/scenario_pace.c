@@ -546,6 +546,13 @@ int scenario_pace_time_out(struct scenario_step_state *st, struct proc_id node)
         return OUTCOME_DONE;
     }
 
+    const enum membership is = members_of(st->cluster_status->members, node);
+    const bool runs = proc_set_has(scenario_reach_running(st), node);
+    if (runs && is != MEMBERSHIP_VOTER && !proc_set_has(status_of(st, node)->voters, node)) {
+        return outcome_error(OUTCOME_NO, NULL, "%s is a %s, and only a voter has an election timer",
+                             topology_name(&st->cluster->topology, node), membership_text(is));
+    }
+
     /* Real processes have elected a leader before the first step, which the file does not know. */
     const bool opens = !st->pace.past_opening && st->ops->world == NULL;
     const struct msg order = time_out_order(opens ? TIME_OUT_UNOPPOSED : TIME_OUT_NOW);

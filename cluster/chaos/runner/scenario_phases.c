@@ -41,7 +41,7 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
         char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
         int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology)) +
                      duration_to_ms(p->state.overtime);
-        if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_READ) {
+        if (code == OUTCOME_TIMEOUT && (step->step == SCENARIO_READ || ms == 0)) {
             snprintf(observed, sizeof observed, "%s", p->state.why);
         } else if (code == OUTCOME_TIMEOUT) {
             snprintf(observed, sizeof observed, "not within %g s: %s", (double)ms / 1000,
@@ -67,15 +67,26 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 }
 
 /* Keep a step for the answer of an exercise (raft_steps.h). */
-static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us)
+static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us,
+                        int code)
 {
     char line[SCENARIO_STEPS_LINE_LEN];
     json_t *one = json_pack(
         "{s:s, s:I, s:o, s:I}", "phase", p->phase, "number", (json_int_t)p->number, "text",
         json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
 
+    const bool changes_members =
+        scenario_steps_effect(p->state.scenario, step) == SCENARIO_EFFECT_MEMBERS;
+    const bool is_idle = step->step == SCENARIO_TIME_OUT && p->state.mark == SCENARIO_STEP_WARN;
+    if (code != OUTCOME_DONE) {
+        json_object_set_new(one, "result", json_text_of(p->state.why));
+    } else if ((changes_members && p->state.mark == SCENARIO_STEP_OK) || is_idle) {
+        json_object_set_new(one, "result", json_text_of(p->state.detail));
+    }
+
     /* A leader that is to be removed hands over first. */
-    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE) {
+    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE ||
+        step->step == SCENARIO_RECOVER) {
         json_object_set_new(one, "hands_over_us", json_integer(max(p->state.pace.led_us, at_us)));
     }
     json_array_append_new(p->played, one);
@@ -105,16 +116,33 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
     outcome_capture(NULL, 0);
     scenario_step_wait_end(&p->state);
 
-    if (p->state.pace.is_on) {
-        note_played(p, step, at_us);
-    }
     if (code != OUTCOME_DONE && p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);
+    }
+    if (p->state.pace.is_on) {
+        note_played(p, step, at_us, code);
     }
     return code;
 }
 
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
+
+/* Whether a part of the step `restart` can succeed on this site, and after the steps so far. */
+static bool can_come(const struct scenario_step_state *st, const struct scenario_step *part)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (scenario_steps_lack(part, t) != NULL) {
+        return false;
+    }
+    if (part->step == SCENARIO_PHONES_HOME) {
+        return t->policies.fallback != FALLBACK_MANUAL;
+    }
+    if (part->step == SCENARIO_ROUTED) {
+        return !st->traffic_off && t->policies.login != LOGIN_MANUAL &&
+               st->rested < topology_agents_total(t);
+    }
+    return true;
+}
 
 /* Break one process, heal it, and wait until all that the site has is back. */
 static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
@@ -132,8 +160,7 @@ static int restart_one(struct scenario_phases *p, const struct scenario_step *al
     uint32_t n = 0;
 
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        const bool lacks_calls = parts[i].step == SCENARIO_ROUTED && p->state.traffic_off;
-        if (scenario_steps_lack(&parts[i], &p->state.cluster->topology) == NULL && !lacks_calls) {
+        if (can_come(&p->state, &parts[i])) {
             steps[n] = parts[i];
             memcpy(steps[n++].within, all->within, sizeof all->within);
         }
@@ -201,6 +228,16 @@ static void end_workload(struct scenario_phases *p, const struct scenario_step *
     }
 }
 
+/* The faults are undone, unless the state that the steps have left is the answer. */
+static int give_up(struct scenario_phases *p)
+{
+    p->unjudged = true;
+    if (p->state.pace.may_hold) {
+        return OUTCOME_DONE;
+    }
+    return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+}
+
 /* Run steps in their order. A step that times out is noted and the run continues, so that later
  * steps show how serious it is. A step that is impossible ends the run unjudged. */
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
@@ -233,8 +270,7 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
 
         note_step(p, &steps[i], code);
         if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
-            p->unjudged = true;
-            return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+            return give_up(p);
         }
 
         /* With a detail, the step gave up waiting for SIP phones. */
@@ -249,6 +285,7 @@ static int run_phase(struct scenario_phases *p, const char *phase,
                      const struct scenario_step *steps, uint32_t n)
 {
     p->phase = phase;
+    p->state.is_preparing = strcmp(phase, "given") == 0;
     p->number = 0;
     return run_steps(p, steps, n);
 }

@@ -31,6 +31,7 @@
 #define DELAY_MIN       60 /* network delay, in microseconds */
 #define DELAY_MAX       300
 #define BEGIN_MS        1
+#define SLICE_US        1000000
 #define REDIAL_US       1000
 #define ONE_ANSWER_SEED 1
 #define CONNECT_MS      5 /* by then, servers that start together are connected */
@@ -141,6 +142,15 @@ static void ask(void *context, struct operator_ask *asks, uint32_t n, uint32_t t
 static void pass_until(void *context, int64_t at_us)
 {
     struct scenario_sim *s = context;
+
+    /* A long wait goes in slices, so that Ctrl-C ends it. */
+    while (sim_world_now(s->world) + SLICE_US < min(at_us, s->steps_until_us)) {
+        sim_world_run(s->world, sim_world_now(s->world) + SLICE_US);
+        if (tick_interrupted()) {
+            return;
+        }
+    }
+
     if (may_run(s, at_us)) {
         sim_world_reach(s->world, at_us);
     }

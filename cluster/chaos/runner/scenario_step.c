@@ -5,6 +5,7 @@
 #include "cluster/chaos/runner/scenario_order.h"
 #include "cluster/chaos/runner/scenario_overtime.h"
 #include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/runner/scenario_traffic.h"
 #include "cluster/chaos/runner/scenario_write.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
@@ -111,54 +112,6 @@ static bool is_healthy(struct scenario_step_state *st, enum fallback fallback)
     const bool healthy = cluster_status_healthy(status, t, &homes, st->why);
     free(status);
     return healthy;
-}
-
-struct legs {
-    uint32_t up, on_hold, in_setup;
-};
-
-static struct legs count_legs(struct scenario_step_state *st)
-{
-    const struct topology *t = &st->cluster->topology;
-    struct legs legs = {0};
-    for (uint32_t i = 0; i < t->procs_n; i++) {
-        struct msg_op_call *rows = NULL;
-        uint32_t n = 0;
-        if (t->procs[i].kind != PROC_FLEET ||
-            status_poll_calls(st->client, (struct proc_id){(uint16_t)(i + 1)}, &rows, &n) !=
-                ERR_OK) {
-            continue;
-        }
-
-        for (uint32_t k = 0; k < n; k++) {
-            enum leg state = (enum leg)rows[k].state;
-            bool hold = state == LEG_HOLDING || state == LEG_HELD;
-            legs.on_hold += hold;
-            legs.up += hold || state == LEG_CONNECTED;
-            legs.in_setup += state == LEG_DIALING || state == LEG_RINGING ||
-                             state == LEG_RINGBACK || state == LEG_QUEUED;
-        }
-        free(rows);
-    }
-    return legs;
-}
-
-/* A small site may never reach the step's number of legs, so at the deadline one leg is enough. */
-static bool has_traffic(struct scenario_step_state *st, const struct scenario_step *step,
-                        bool time_is_up)
-{
-    struct legs legs = count_legs(st);
-    if (time_is_up && legs.up > 0) {
-        snprintf(st->detail, sizeof st->detail,
-                 "%u legs are up, %u on hold, %u in setup, which is normal for this site", legs.up,
-                 legs.on_hold, legs.in_setup);
-        return true;
-    }
-
-    bool holds = st->cluster->topology.traffic.hold_percent == 0 || legs.on_hold > 0;
-    return (legs.up >= step->count && holds && legs.in_setup > 0) ||
-           missing(st, "%u of %u legs are up, %u on hold, %u in setup", legs.up, step->count,
-                   legs.on_hold, legs.in_setup);
 }
 
 /* Whether every device has moved to its best available node, except those that are in a call. */
@@ -311,6 +264,7 @@ static bool is_resting(struct scenario_step_state *st, const struct scenario_ste
     for (uint32_t i = 0; i < CALL_TRAFFIC_RESTERS_MAX; i++) {
         n += (st->resting >> i & 1) != 0;
     }
+    st->rested = max(st->rested, n);
     return n >= step->count ||
            missing(st, "%u of %u agents could be told to be not ready", n, step->count);
 }
@@ -397,7 +351,10 @@ static bool is_quorate(struct scenario_step_state *st, bool quorate)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct cluster_status_proc *p = &st->cluster_status->procs[i];
         if (is_member(st, i) && p->state == CLUSTER_STATUS_UP && p->node.lease != quorate) {
-            return missing(st, "%s %s", t->procs[i].name, quorate ? "has no lease" : "has a lease");
+            char voters[MEMBERS_NAMES_LEN];
+            return missing(st, "%s has %s lease; the voters are %s", t->procs[i].name,
+                           quorate ? "no" : "a",
+                           members_names(t, st->cluster_status->members.voters, voters));
         }
     }
     return proc_id_some(st->cluster_status->leader) == quorate ||
@@ -450,7 +407,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
     case SCENARIO_HEALTHY:
         return is_healthy(st, st->cluster->topology.policies.fallback);
     case SCENARIO_TRAFFIC:
-        return has_traffic(st, step, st->overtime.us > 0);
+        return scenario_traffic_is_up(st, step, st->overtime.us > 0);
     case SCENARIO_REHOMED:
         return is_rehomed(st);
     case SCENARIO_PG_MOVED:
@@ -593,7 +550,7 @@ static bool is_good_enough(struct scenario_step_state *st, const struct scenario
            (step->step == SCENARIO_HEALTHY && is_healthy_as_configured(st)) ||
            (rests && (has_sip_phones(st) || has_driven_agents(st))) ||
            (step->step == SCENARIO_PHONES_HOME && phones_are_home(st, true)) ||
-           (step->step == SCENARIO_TRAFFIC && has_traffic(st, step, true));
+           (step->step == SCENARIO_TRAFFIC && scenario_traffic_is_up(st, step, true));
 }
 
 /* Poll the cluster until the step's condition holds or its time is up. */
@@ -648,6 +605,9 @@ static int wait_patiently(struct scenario_step_state *st, const struct scenario_
         code = wait_for(st, step, st->overtime, until + st->overtime.us);
     }
 
+    if (code == OUTCOME_TIMEOUT && scenario_traffic_is_unanswered(st)) {
+        return OUTCOME_DONE;
+    }
     if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_ROUTED && st->here &&
         call_traffic_all_rest(st->client, st->cluster_status)) {
         snprintf(st->why, sizeof st->why, "every agent has asked to be not ready");
@@ -731,13 +691,14 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->detail[0] = '\0';
     st->mark = SCENARIO_STEP_OK;
     st->counted = false;
+    st->saw_leg = false;
     st->resting = 0;
     st->overtime.us = 0;
     st->wait.until_us = 0;
     scenario_step_wait_begin(st);
 
     if (step->step == SCENARIO_BREAK || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP) {
-        while (now_us(st) < until && in_traffic(st) && count_legs(st).in_setup == 0) {
+        while (now_us(st) < until && in_traffic(st) && !scenario_traffic_has_setup(st)) {
             st->ops->pass_ms(st->ops->context, 1);
         }
         if (step->step == SCENARIO_FLAP) {

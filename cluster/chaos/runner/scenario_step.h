@@ -97,6 +97,7 @@ struct scenario_step_state {
     bool pg_lost;          /* one of them took down that side or its CTI Manager */
     uint64_t before;       /* calls that were routed, or entries committed, when the step began */
     bool counted;          /* `before` is set */
+    bool saw_leg;          /* this TRAFFIC step has seen a call being set up */
     uint64_t resting;      /* a bit for each agent that this REST step has made not ready */
     uint64_t hash;         /* the state hash that all nodes agree on */
     int64_t hash_since_us; /* since when they agree; 0: they do not */
@@ -113,6 +114,8 @@ struct scenario_step_state {
     bool writing;             /* the workload has begun, and not yet ended */
     uint32_t writes;          /* by WRITE steps */
     char written[NUMBER_LEN]; /* the number of the last one */
+    bool is_preparing;        /* the phase is `given` */
+    uint32_t rested;          /* the most agents that a step has made not ready */
     bool traffic_off;         /* a step has stopped new calls */
     struct duration overtime; /* what calls added to the limit of the last step */
     struct scenario_step_wait wait;

@@ -55,7 +55,8 @@ int scenario_virtual_run(const struct workdir *h, const struct scenario_run_opti
     const int code = scenario_sim_run(&o, &outcome, ret_verdict);
     if (code != OUTCOME_DONE) {
         workdir_remove(folder);
-        return code;
+        return code == OUTCOME_INTERRUPTED ? outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted")
+                                           : code;
     }
 
     json_object_set_new(*ret_verdict, "topology",

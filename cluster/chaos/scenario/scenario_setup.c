@@ -6,6 +6,7 @@
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/site/topology_text.h"
 #include "node/base/design.h"
+#include "node/base/members.h"
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
 #include "node/base/raft_only.h"
@@ -137,12 +138,8 @@ static bool begins_healthy(const struct scenario *s)
     return false;
 }
 
-int scenario_setup_admit(const struct scenario *s, const struct topology *t)
+static int admit_health(const struct scenario *s, const struct topology *t)
 {
-    if (!begins_healthy(s)) {
-        return OUTCOME_DONE;
-    }
-
     if (scenario_needs_links(s, t) == SCENARIO_NEEDS_LINKS_HOPELESS) {
         return outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
                              "with link_latency %s the cluster can never become healthy: a round "
@@ -163,4 +160,45 @@ int scenario_setup_admit(const struct scenario *s, const struct topology *t)
         }
     }
     return OUTCOME_DONE;
+}
+
+/* A removal that would be refused even if every node voted cannot be helped by an earlier step. */
+static int admit_removal(const char *target, const struct topology *t)
+{
+    const struct members all = {.voters = design_kind(t, PROC_NODE)};
+    const struct proc_id node = topology_proc_named(t, target);
+    if (!proc_set_has(all.voters, node)) {
+        return OUTCOME_DONE; /* a role, which only the run can look up */
+    }
+
+    const char *problem = members_change_problem(t, all, node, MEMBERSHIP_SPARE);
+    if (problem != NULL) {
+        return outcome_error(OUTCOME_CONFIG,
+                             "leave that `remove` out, or give the site another node",
+                             "%s can never be removed: %s", target, problem);
+    }
+    return OUTCOME_DONE;
+}
+
+static int admit_steps(const struct scenario_step *steps, uint32_t n, const struct topology *t)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        const struct scenario_step *step = &steps[i];
+        if (step->step == SCENARIO_REMOVE && step->under[0] == '\0' && step->branch == 0) {
+            TRY(admit_removal(step->target, t));
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+int scenario_setup_admit(const struct scenario *s, const struct topology *t)
+{
+    if (begins_healthy(s)) {
+        TRY(admit_health(s, t));
+    }
+
+    TRY(admit_steps(s->given, s->given_count, t));
+    TRY(admit_steps(s->when, s->when_count, t));
+    TRY(admit_steps(s->then, s->then_count, t));
+    return admit_steps(s->finally, s->finally_count, t);
 }

@@ -37,7 +37,8 @@ MUST_CHECK int scenario_setup_load(const struct scenario *s, const char *name, c
                                    uint64_t seed, struct topology *ret);
 /* Print as a topology file the cluster that a scenario describes itself, instead of naming one. */
 void scenario_setup_write(FILE *out, const struct scenario *s);
-/* OUTCOME_CONFIG, printed with its remedy, if the cluster can never become ready for the steps. */
+/* OUTCOME_CONFIG, printed with its remedy, if the cluster can never become ready for the steps,
+ * or can never do without a node that a step removes. */
 MUST_CHECK int scenario_setup_admit(const struct scenario *s, const struct topology *t);
 
 #endif

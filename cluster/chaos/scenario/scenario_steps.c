@@ -119,6 +119,8 @@ enum scenario_effect scenario_steps_effect(const struct scenario *s,
 const char *scenario_steps_lack(const struct scenario_step *step, const struct topology *t)
 {
     const bool has_callers = t->traffic.agent_calls_mps > 0 && design_routes(t);
+    const bool phones_call =
+        t->traffic.phone_calls_mps > 0 && t->phones_n >= topology_agents_total(t) + 2;
     switch (rows[step->step].need) {
     case SCENARIO_REQUIRES_NOTHING:
     case SCENARIO_REQUIRES_LEADER:
@@ -131,7 +133,9 @@ const char *scenario_steps_lack(const struct scenario_step *step, const struct t
     case SCENARIO_REQUIRES_PG:
         return design_kind(t, PROC_PG) != 0 ? NULL : "the site has no PG";
     case SCENARIO_REQUIRES_CALLS:
-        return has_callers || t->traffic.phone_calls_mps > 0 ? NULL : "the site makes no calls";
+        return has_callers || phones_call
+                   ? NULL
+                   : "the site makes no calls, which need callers or two phones without agents";
     case SCENARIO_REQUIRES_CALLERS:
         return has_callers ? NULL : "no caller dials an agent on this site";
     }

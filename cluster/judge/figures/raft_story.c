@@ -106,6 +106,7 @@ static void take_vote(struct raft_story *s, const struct event *e)
     if (!has_voted && !(one->won && proc_set_has(one->answered, e->proc))) {
         one->answered |= proc_set_of(e->proc);
         one->ballots[e->proc.v] = event_raft_vote_ballot(e);
+        one->answered_us[e->proc.v] = e->at.us;
     }
 }
 
@@ -210,9 +211,34 @@ static void take_commit(struct raft_story *s, const struct event *e)
     }
 }
 
+static void note_turn(struct raft_story *s, const struct event *e, enum raft_story_turn_kind kind,
+                      int64_t number)
+{
+    if (s->turns_n < RAFT_STORY_TURNS_MAX) {
+        s->turns[s->turns_n++] = (struct raft_story_turn){kind, e->at.us, number, e->proc};
+    }
+}
+
+static void take_snapshot(struct raft_story *s, const struct event *e)
+{
+    if (strcmp(e->text, "taken") == 0) {
+        note_turn(s, e, RAFT_STORY_SNAPSHOT, event_raft_snapshot_index(e));
+    } else if (strcmp(e->text, "installed") == 0) {
+        note_turn(s, e, RAFT_STORY_INSTALLED, event_raft_snapshot_index(e));
+    }
+}
+
 static void take_state(struct raft_story *s, const struct event *e)
 {
+    const int64_t term = event_raft_state_term(e);
+    const int64_t led = s->led_terms[e->proc.v];
+    if (led != 0 && event_raft_state_state(e) == RAFT_STATE_FOLLOWER) {
+        note_turn(s, e, term > led ? RAFT_STORY_DEPOSED : RAFT_STORY_RESIGNED, term);
+    }
+    s->led_terms[e->proc.v] = 0;
+
     if (event_raft_state_state(e) == RAFT_STATE_LEADER) {
+        s->led_terms[e->proc.v] = term;
         take_leader(s, e);
     } else if (event_raft_state_state(e) == RAFT_STATE_FOLLOWER) {
         end_attempts(s, e->proc, RAFT_STORY_FOLLOWED);
@@ -224,6 +250,7 @@ static void take_deaths(struct raft_story *s, const struct site_state *site)
     PROC_SET_EACH (id, s->have_stood) {
         if (!site->procs[id.v].life.runs) {
             s->have_stood &= ~proc_set_of(id);
+            s->led_terms[id.v] = 0;
             end_attempts(s, id, RAFT_STORY_DIED);
         }
     }
@@ -253,6 +280,8 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
         take_truncation(s, e);
     } else if (e->kind == EVENT_RAFT_LOG) {
         take_commit(s, e);
+    } else if (e->kind == EVENT_RAFT_SNAPSHOT) {
+        take_snapshot(s, e);
     }
 }
 

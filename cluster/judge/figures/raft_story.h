@@ -10,6 +10,7 @@
 #define RAFT_STORY_ELECTIONS_MAX   2000
 #define RAFT_STORY_REQUESTS_MAX    1000
 #define RAFT_STORY_LOSSES_MAX      1000
+#define RAFT_STORY_TURNS_MAX       1000
 #define RAFT_STORY_OVERWRITTEN_MAX 1000 /* entries of one log */
 
 /* Why a candidate no longer stands in an election. */
@@ -29,6 +30,7 @@ struct raft_story_election {
     enum raft_story_end end;
     uint64_t asked, answered;
     enum ballot ballots[NODES_MAX + 1]; /* by proc.v, of those who have answered */
+    int64_t answered_us[NODES_MAX + 1];
 };
 
 /* The entries that a leader took from a server at one moment. */
@@ -36,6 +38,18 @@ struct raft_story_loss {
     int64_t at_us, first, last;
     struct proc_id node;
     bool to_snapshot;
+};
+
+/* Something else that a server has done, and that explains what follows. */
+struct raft_story_turn {
+    enum raft_story_turn_kind {
+        RAFT_STORY_DEPOSED,  /* a leader has met the later term `number` */
+        RAFT_STORY_RESIGNED, /* a leader has stepped down within its term */
+        RAFT_STORY_SNAPSHOT, /* it has taken one, up to the index `number` */
+        RAFT_STORY_INSTALLED /* it has got the leader's */
+    } kind;
+    int64_t at_us, number;
+    struct proc_id node;
 };
 
 /* What a step `write` or `read` asked, by the step's own account. */
@@ -49,10 +63,12 @@ struct raft_story {
     struct raft_story_election elections[RAFT_STORY_ELECTIONS_MAX];
     struct request requests[RAFT_STORY_REQUESTS_MAX];
     struct raft_story_loss losses[RAFT_STORY_LOSSES_MAX];
-    uint32_t elections_n, requests_n, losses_n;
+    struct raft_story_turn turns[RAFT_STORY_TURNS_MAX]; /* only the first */
+    uint32_t elections_n, requests_n, losses_n, turns_n;
     bool is_cut;         /* a table was full */
     uint64_t ordered;    /* the nodes that were told to stand, and have not asked yet */
     uint64_t have_stood; /* since their last start */
+    int64_t led_terms[NODES_MAX + 1]; /* by proc.v: the term that it leads; 0: none */
 
     struct raft_logs_terms committed;
     struct raft_logs logs;

@@ -97,6 +97,22 @@ static void add_silent(json_t *rows, const struct topology *t, const struct raft
     }
 }
 
+/* A server that hung, or whose request was delayed, answers during a later step. */
+static void add_latecomers(const struct telling *telling, const struct raft_story_election *e)
+{
+    const json_t *own = raft_steps_at(telling->steps, e->at_us);
+    PROC_SET_EACH (id, e->answered) {
+        const json_t *step = raft_steps_at(telling->steps, e->answered_us[id.v]);
+        const struct topology_timers *timers = &telling->f->effects.state.topology->timers;
+        if (step != own && e->answered_us[id.v] - e->at_us > timers->raft_heartbeat.us) {
+            add_row(telling->rows, json_string(""),
+                    json_sprintf("  %s answers only during the later step `%s`",
+                                 topology_name(telling->f->effects.state.topology, id),
+                                 json_text_at(step, "text")));
+        }
+    }
+}
+
 static bool is_repetition(const struct raft_story_election *a, const struct raft_story_election *b)
 {
     if (a->won || b->won || a->ordered || b->ordered || a->pre_vote != b->pre_vote ||
@@ -185,6 +201,7 @@ static void add_election(const struct telling *telling, const struct raft_story_
             add_row(rows, json_string(""), json_sprintf("  but %s", why_in_vain(e->end)));
         }
         add_refusals(rows, t, e);
+        add_latecomers(telling, e);
     }
 
     if (!raft_steps_caused(telling->steps, e)) {
@@ -200,6 +217,47 @@ static void add_elections(const struct telling *telling)
     for (uint32_t i = 0; i < s->elections_n; i++) {
         if (!told[i] && is_within(telling, s->elections[i].at_us)) {
             add_election(telling, &s->elections[i], join_repetitions(telling, i, told));
+        }
+    }
+}
+
+/* When the first election of the stretch began, or else its end. */
+static int64_t first_election_us(const struct telling *telling)
+{
+    const struct raft_story *s = telling->f->story;
+    for (uint32_t i = 0; i < s->elections_n; i++) {
+        if (is_within(telling, s->elections[i].at_us)) {
+            return s->elections[i].at_us;
+        }
+    }
+    return telling->until_us;
+}
+
+/* -- Leaders that step down, and snapshots. -- */
+
+static json_t *turn_text(const struct raft_story_turn *turn)
+{
+    const long long number = turn->number;
+    switch (turn->kind) {
+    case RAFT_STORY_DEPOSED:
+        return json_sprintf("steps down, as it meets term %lld", number);
+    case RAFT_STORY_RESIGNED:
+        return json_string("steps down");
+    case RAFT_STORY_SNAPSHOT:
+        return json_sprintf("takes a snapshot up to entry %lld", number);
+    case RAFT_STORY_INSTALLED:
+        return json_sprintf("installs the leader's snapshot up to entry %lld", number);
+    }
+    UNREACHABLE("every turn is listed");
+}
+
+static void add_turns(const struct telling *telling, int64_t from_us, int64_t until_us)
+{
+    const struct topology *t = telling->f->effects.state.topology;
+    const struct raft_story *s = telling->f->story;
+    for (const struct raft_story_turn *turn = s->turns; turn < s->turns + s->turns_n; turn++) {
+        if (turn->at_us >= from_us && turn->at_us < until_us) {
+            add_row(telling->rows, json_string(topology_name(t, turn->node)), turn_text(turn));
         }
     }
 }
@@ -347,8 +405,11 @@ static json_t *log_rows(const struct run_figures *f)
  * it caused nothing. */
 static void add_step(json_t *rows, struct telling stretch, const json_t *step_or_null)
 {
+    const int64_t election_us = first_election_us(&stretch);
     stretch.rows = json_array();
+    add_turns(&stretch, stretch.from_us, election_us);
     add_elections(&stretch);
+    add_turns(&stretch, election_us, stretch.until_us);
     add_requests(&stretch);
     add_losses(&stretch);
 
@@ -373,6 +434,11 @@ static void add_step(json_t *rows, struct telling stretch, const json_t *step_or
                              json_text_at(row, "text")));
     }
     json_decref(stretch.rows);
+
+    const char *result = json_text_at(step_or_null, "result");
+    if (number > 0 && result[0] != '\0') {
+        add_row(rows, json_string(""), json_sprintf("  %s", result));
+    }
 }
 
 static json_t *step_rows(const struct telling *whole)

@@ -2,7 +2,7 @@
  *
  * `steps` is the object of runfile_steps, or NULL. Its list "played" has the "phase", the "number"
  * under `when`, the "text" and the time "at_us" of each step. A step lasts until the next
- * begins. */
+ * begins. One whose result no other row tells has a sentence, "result". */
 #ifndef CLUSTER_JUDGE_RECORDING_RAFT_STEPS_H
 #define CLUSTER_JUDGE_RECORDING_RAFT_STEPS_H
 
