@@ -49,10 +49,11 @@ static void put_raft(FILE *f, const json_t *parts)
         const json_t *rows = json_object_get(part, "rows");
         put_between(f, "<section><h2>", json_text_at(part, "title"), "</h2>");
 
-        fputs("<table>", f);
+        fputs("<table class=story>", f);
         for (size_t k = 0; k < json_array_size(rows); k++) {
-            fputs("<tr><td class=\"id label\">", f);
-            page_text(f, json_text_at(json_array_get(rows, k), "label"));
+            const char *label = json_text_at(json_array_get(rows, k), "label");
+            fprintf(f, "<tr%s><td class=id>", label[0] == '\0' ? " class=caused" : "");
+            page_text(f, label);
             fputs("</td><td>", f);
             page_text(f, json_text_at(json_array_get(rows, k), "text"));
             fputs("</td></tr>", f);
