@@ -4,7 +4,7 @@ rehome_library(sim
         audit/audit_agents.c
         audit/audit_calls.c
         audit/audit_clients.c
-        audit/audit_controller.c
+        audit/audit_commit.c audit/audit_controller.c
         audit/audit_devices.c
         audit/audit_duplex.c
         audit/audit_entries.c

@@ -400,6 +400,15 @@ struct sim_disk_stats sim_disk_stats(const struct sim_disk *d)
     return s;
 }
 
+uint64_t sim_disk_term_at(const struct sim_disk *d, uint64_t index)
+{
+    const struct sim_store *s = &d->store;
+    if (s->image != NULL && s->image->index == index) {
+        return s->image->term;
+    }
+    return index >= s->first && index <= s->synced ? s->items[index - s->first].term : 0;
+}
+
 uint64_t sim_disk_digest(const struct sim_disk *d)
 {
     return sim_store_digest(&d->store);

@@ -79,6 +79,8 @@ struct sim_disk_stats {
     uint64_t appends, snapshots, failed; /* writes that succeeded, and that failed */
 };
 struct sim_disk_stats sim_disk_stats(const struct sim_disk *disk);
+/* The term of the synced entry at `index`; 0 if there is none, or if it was compacted. */
+uint64_t sim_disk_term_at(const struct sim_disk *disk, uint64_t index);
 
 /* A checksum of what a load would see; equal disks have equal checksums. */
 uint64_t sim_disk_digest(const struct sim_disk *disk);

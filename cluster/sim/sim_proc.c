@@ -729,6 +729,7 @@ void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
 
 static void replace_disk(struct sim_proc *p)
 {
+    audit_wiped(p->shared->audit, p->self);
     sim_disk_free(&p->disk);
     p->disk = sim_disk_new(rand_next(&p->rand));
 }

@@ -325,9 +325,11 @@ static void add_simulated(const struct check_result *r, json_t *steps, struct si
 {
     if (r->verdict == VERDICT_FAIL) {
         json_array_append_new(json_object_get(steps, "simulated"),
-                              json_pack("{s:s, s:o, s:o}", "id", r->id, "title",
+                              json_pack("{s:s, s:o, s:o, s:I, s:i, s:b}", "id", r->id, "title",
                                         json_text_of(r->title), "observed",
-                                        json_text_of(r->observed)));
+                                        json_text_of(r->observed), "at_us",
+                                        (json_int_t)r->example.at_us, "process", r->example.proc.v,
+                                        "of_raft", r->of_raft));
     } else if (ret->results_n < CHECK_RESULTS_MAX) {
         ret->results[ret->results_n] = *r;
         ret->results[ret->results_n++].must = false;

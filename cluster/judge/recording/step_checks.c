@@ -45,6 +45,20 @@ static struct check_result result_of_audit(const json_t *audit)
     return r;
 }
 
+static struct check_result result_of_simulated(const struct history *h, const json_t *failed)
+{
+    struct check_result r =
+        result_of(json_text_at(failed, "id"), json_text_at(failed, "title"), VERDICT_FAIL, failed);
+    r.of_raft = json_is_true(json_object_get(failed, "of_raft"));
+    r.example.at_us = json_integer_value(json_object_get(failed, "at_us"));
+
+    const json_int_t proc = json_integer_value(json_object_get(failed, "process"));
+    if (proc > 0 && proc <= h->topology->procs_n) {
+        r.example.proc.v = (uint16_t)proc;
+    }
+    return r;
+}
+
 static struct check_result judge_missed(const struct history *h, const json_t *step, bool excused)
 {
     struct check_result r = result_of(CHECK_STEP, json_text_at(step, "title"), VERDICT_FAIL, step);
@@ -155,9 +169,7 @@ enum verdict step_checks_add(const struct history *h, const json_t *steps,
         results[(*n)++] = result_of_audit(audit);
     }
     for (size_t i = 0; i < json_array_size(simulated) && *n < CHECK_RESULTS_MAX; i++) {
-        const json_t *one = json_array_get(simulated, i);
-        results[(*n)++] =
-            result_of(json_text_at(one, "id"), json_text_at(one, "title"), VERDICT_FAIL, one);
+        results[(*n)++] = result_of_simulated(h, json_array_get(simulated, i));
     }
 
     const size_t judges_n = *n;

@@ -6,7 +6,8 @@
  *     "skipped"     the first fault of a file that was not made: {"observed", "advice"}
  *     "lapse"       a host did not have the faults that were logged: {"observed", "if_failed"};
  *                   with "if_failed", it counts only in a run that would fail
- *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}]
+ *     "simulated"   failed checks that only a simulation makes: [{"id", "title", "observed"}], and
+ *                   since 2.0.0 with "at_us", "process" (its id) and "of_raft"
  *     "audit"       the audit, unless it failed: {"id", "title", "observed", "judged"}
  *     "is_lesson"   true: the run does not have to give every required invariant a case
  *     "claim"       the end of a lesson: {"text", "holds", "observed", "fails": [id]}

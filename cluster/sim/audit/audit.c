@@ -289,6 +289,13 @@ void audit_ended(struct audit *a, struct proc_id proc)
     }
 }
 
+void audit_wiped(struct audit *a, struct proc_id proc)
+{
+    if (a != NULL) {
+        audit_commit_lose(a, proc);
+    }
+}
+
 void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg)
 {
     if (a != NULL) {
@@ -311,6 +318,8 @@ void audit_judge(struct audit *a, struct check_result *ret)
 
     if (r->broken[0] != '\0') {
         check_report(ret, check_verdict(ret, r->judged - 1, 1), "%s", r->broken);
+        ret->example = r->example;
+        ret->of_raft = r->of_raft;
     } else if (!is_full(a)) {
         check_report(ret, check_verdict(ret, r->judged, 0),
                      "no safety rule was broken in %" PRIu64

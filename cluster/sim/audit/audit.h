@@ -36,13 +36,15 @@ void audit_received(struct audit *a, const struct audit_input *in, struct instan
 void audit_handled(struct audit *a, const struct audit_input *in);
 void audit_turn(struct audit *a, struct proc_id proc, struct instant now); /* it has ended */
 void audit_ended(struct audit *a, struct proc_id proc);
+void audit_wiped(struct audit *a, struct proc_id proc); /* its disk is about to be replaced */
 void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg);
 int64_t audit_deadline_us(const struct audit *a);
 
 /* Call at the deadline, between the turns of the processes. */
 void audit_look(struct audit *a);
-/* Call after the fleets have stopped. A failure names the first rule that was broken, and a pass
- * says if only the safety rules were judged. */
+/* Call after the fleets have stopped. A failure names the first rule that was broken and what it
+ * compared; the finding of its example is that rule alone. A pass says if only the safety rules
+ * were judged. */
 void audit_judge(struct audit *a, struct check_result *ret);
 
 #endif

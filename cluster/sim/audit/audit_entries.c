@@ -54,7 +54,7 @@ void audit_entries_applied(struct audit_node *n, uint64_t index, const struct ms
 static void read_row(struct audit_node *n, const struct msg_op_log_row *row)
 {
     const struct replica *r = replica_of(n);
-    const struct audit_case c = audit_case_of(n->audit, n->c.proc, row->index);
+    const struct audit_case c = audit_node_case(n, row->index);
     const bool known = row->index > r->raft.trail.offset || row->index == replica_snapshot(r);
 
     audit_rule_always(c, replica_seam_term_at(r, row->index) == (known ? row->term : 0),
@@ -190,7 +190,7 @@ void audit_entries_traced(struct audit_node *n, const struct event *e)
     } else if (e->kind == EVENT_RAFT_SNAPSHOT) {
         read_snapshot(n, e);
     } else if (tells_change(e->kind)) {
-        audit_rule_always(audit_case_of(n->audit, e->proc, e->kind),
+        audit_rule_always(audit_node_case(n, e->kind),
                           e->value != before->value || e->value2 != before->value2 ||
                               e->epoch != before->epoch || !proc_id_eq(e->peer, before->peer) ||
                               strcmp(e->text, before->text) != 0,

@@ -74,17 +74,24 @@ void audit_followers_traced(struct audit_node *n, const struct event *e)
     if (e->kind == EVENT_RAFT_CAUGHT_UP) {
         audit_rule_always(
             n->c, e->value > 0 && (uint64_t)e->value == f->lacked && match >= replica_committed(r),
-            "a follower is wrongly logged as having caught up");
+            "a follower is wrongly logged as having caught up: "
+            "%s has entry %llu, and the commit index is %" PRIu64,
+            audit_node_name(n, e->peer.v), match, replica_committed(r));
         f->lacked = 0;
     } else if (e->kind == EVENT_RAFT_PROGRESS) {
         audit_rule_always(
             n->c, e->value2 == 0 || (match > 0 && match + (uint64_t)e->value2 == replica_last(r)),
-            "the logged lag of a follower is wrong");
+            "the logged lag of a follower is wrong: "
+            "%s has entry %llu of %" PRIu64 ", and is said to lack %" PRId64,
+            audit_node_name(n, e->peer.v), match, replica_last(r), e->value2);
         f->progress = (enum progress)e->value;
         f->progress_match = match;
     } else {
         audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
-                          "the logged next index is not between the match and the end");
+                          "the logged next index is not between the match and the end: "
+                          "%s has the match %" PRId64 " and the next index %" PRId64
+                          ", and the log ends at %" PRIu64,
+                          audit_node_name(n, e->peer.v), e->value, e->value2, replica_last(r));
         f->match = (uint64_t)e->value;
     }
 }
@@ -103,7 +110,7 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
                       "the leader does not list its followers");
 
     for (const struct msg_op_follower *row = all; row < all + listed; row++) {
-        const struct audit_case c = audit_case_of(n->audit, n->c.proc, row->node.v);
+        const struct audit_case c = audit_node_case(n, row->node.v);
         const struct audit_peer *f = follower_of(n, row->node.v);
         const bool answers =
             f->heard_ms != 0 && audit_node_now_ms(n) - f->heard_ms < audit_node_election_ms(n);
@@ -121,7 +128,9 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
          * stays probed until the next entry. */
         const bool is_idle = row->match == f->progress_match && row->match == replica_last(r);
         audit_rule_soon(c, AUDIT_CLEAR, !answers || is_idle || row->progress == PROGRESS_PIPELINE,
-                        "a follower that answers is still being probed");
+                        "a follower that answers is still being probed: "
+                        "%s has entry %" PRIu64 " of %" PRIu64,
+                        audit_node_name(n, row->node.v), row->match, replica_last(r));
         audit_rule_always(c, proc_set_has(heard, row->node) == answers,
                           "the leader is wrong about who answers");
         audit_rule_always(c, f->lacked == 0 || row->match < replica_committed(r),

@@ -73,7 +73,10 @@ static void judge_once(struct audit_node *n, const struct msg_propose *batch,
     const bool repeated =
         incarnation_eq(batch->incarnation, p->batch_incarnation) && batch->seq <= p->batch_seq;
     audit_rule_safety(n->c, !repeated || answer->index == p->batch_index,
-                      "a batch is applied twice");
+                      "a batch is applied twice: "
+                      "batch %" PRIu64 " of %s, as entry %" PRIu64 " and as entry %" PRIu64,
+                      batch->seq, audit_node_name(n, batch->origin.v), p->batch_index,
+                      answer->index);
 
     p->batch_incarnation = batch->incarnation;
     p->batch_seq = batch->seq;
@@ -131,7 +134,9 @@ static void on_confirmed(void *context, bool ok, uint64_t index)
     audit_rule_always(n->c, m->confirm_busy, "a leadership is confirmed, and nobody has asked");
     audit_rule_safety(n->c,
                       !ok || (replica_serving(&m->replica) && index >= m->replica.barrier.index),
-                      "a leadership is confirmed before its barrier");
+                      "a leadership is confirmed before its barrier: "
+                      "at entry %" PRIu64 ", and the barrier is entry %llu",
+                      index, m->replica.barrier.index);
 
     n->member.replica_hooks.confirmed(n->member.replica_hooks.context, ok, index);
 }
@@ -144,7 +149,9 @@ static void on_changed(void *context, struct instant now, const struct registry_
     struct audit_member *s = &n->member;
     const bool all = change->kind == REGISTRY_CHANGE_ALL;
     audit_rule_safety(n->c, s->changes > 0 && all == (s->reload || s->changes > MEMBER_CHANGES_MAX),
-                      "the roles hear of a change that the registry did not make");
+                      "the roles hear of a change that the registry did not make: "
+                      "it has made %u",
+                      s->changes);
 
     s->changes = all ? 0 : s->changes - 1;
     s->reload = false;
@@ -161,15 +168,20 @@ static void on_result(void *context, struct instant now, uint64_t tag,
     const bool given_up =
         result->reason == REASON_NO_QUORUM || result->reason == REASON_ROLLED_BACK;
 
-    audit_rule_safety(n->c,
-                      n->member.changes == 0 && (late || index <= replica_applied(&m->replica)),
-                      "a result overtakes its change");
+    audit_rule_safety(
+        n->c, n->member.changes == 0 && (late || index <= replica_applied(&m->replica)),
+        "a result overtakes its change: "
+        "it is of entry %" PRIu64 ", entry %" PRIu64 " is applied, and %u changes are untold",
+        index, replica_applied(&m->replica), n->member.changes);
     audit_rule_always(n->c, given_up == (index == 0), "a result has a wrong index");
     audit_rule_always(n->c,
                       !given_up || (result->reason == REASON_ROLLED_BACK) == (m->head <= m->left) ||
                           m->left > m->answered,
                       "a command that was given up is wrong about having been sent");
-    audit_rule_when(n->c, AUDIT_HEALED, !given_up, "a command is given up although all is well");
+    audit_rule_when(n->c, AUDIT_HEALED, !given_up,
+                    "a command is given up although all is well: "
+                    "after %" PRId64 " ms",
+                    (now.us - item->since.us) / 1000);
 
     n->member.hooks.result(n->member.hooks.context, now, tag, result, index);
 }
@@ -182,7 +194,9 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
 
     if (reason == REASON_NONE) {
         audit_rule_safety(n->c, index != 0 && index <= replica_applied(&m->replica),
-                          "a read is allowed before its index is applied");
+                          "a read is allowed before its index is applied: "
+                          "its index is %" PRIu64 ", and entry %" PRIu64 " is applied",
+                          index, replica_applied(&m->replica));
     } else {
         audit_rule_always(n->c, n->member.oldest_read.us <= now.us - m->give_up.us,
                           "a read is given up too early");

@@ -83,7 +83,10 @@ static void read_grant(struct audit_node *n, struct proc_id to, const struct msg
     const struct member *m = &n->node->member;
     const bool may = n->node->now.us < m->lease_until.us && !m->peers[to.v - 1].down_proposed;
     audit_rule_safety(n->c, n->member.owed == MSG_LEASE_GRANTED && (g->granted_ms > 0) == may,
-                      "a lease is granted or withheld wrongly");
+                      "a lease is granted or withheld wrongly: "
+                      "%s gets %u ms, and the own lease of the leader has %" PRId64 " ms left",
+                      audit_node_name(n, to.v), g->granted_ms,
+                      (m->lease_until.us - n->node->now.us) / 1000);
 }
 
 /* The three conditions of ReadIndex, from the messages that came and went. */
@@ -98,20 +101,34 @@ static void judge_round(struct audit_node *n, const struct audit_peer *reader, u
         }
     }
 
+    char names[MEMBERS_NAMES_LEN];
     audit_rule_safety(n->c, reader->read_in_own_term,
-                      "a leader gives a read index before it has committed an entry of its term");
-    audit_rule_safety(n->c, index >= reader->read_commit, "a read index is below the commit index");
+                      "a leader gives a read index before it has committed an entry of its term: "
+                      "it gives %" PRIu64 " in term %" PRIu64,
+                      index, replica_term(r));
+    audit_rule_safety(n->c, index >= reader->read_commit,
+                      "a read index is below the commit index: "
+                      "%" PRIu64 " against %" PRIu64,
+                      index, reader->read_commit);
     audit_rule_safety(n->c, members_majority(members, confirmed),
-                      "a read is confirmed without a majority for a later round");
+                      "a read is confirmed without a majority for a later round: "
+                      "only %s confirmed one after round %" PRIu64,
+                      members_names(n->audit->topology, confirmed, names), reader->read_round);
 }
 
 static void read_round_answer(struct audit_node *n, struct proc_id to,
                               const struct msg_read_round_answer *a)
 {
     const struct replica *r = &n->node->member.replica;
-    audit_rule_safety(n->c, !r->rejoin.abstains, "a node that abstains confirms a round");
+    audit_rule_safety(n->c, !r->rejoin.abstains,
+                      "a node that abstains confirms a round: "
+                      "round %" PRIu64 " of %s",
+                      a->round, audit_node_name(n, to.v));
     audit_rule_safety(n->c, a->term == replica_term(r) && to.v == n->raft.leader,
-                      "a node confirms a leader that it does not follow");
+                      "a node confirms a leader that it does not follow: "
+                      "it confirms %s for term %" PRIu64 ", and follows %s in term %" PRIu64,
+                      audit_node_name(n, to.v), a->term, audit_node_name(n, n->raft.leader),
+                      replica_term(r));
 }
 
 static void read_index_answer(struct audit_node *n, struct audit_peer *p,
@@ -128,7 +145,9 @@ static void read_index_answer(struct audit_node *n, struct audit_peer *p,
         judge_round(n, p, m->index);
     } else if (m->reason == REASON_NONE) {
         audit_rule_safety(n->c, m->index > p->read_after,
-                          "a read is confirmed by an entry from before it");
+                          "a read is confirmed by an entry from before it: "
+                          "entry %" PRIu64 ", and the log ended at %" PRIu64,
+                          m->index, p->read_after);
     }
 }
 
@@ -266,7 +285,9 @@ static void judge_grant(struct audit_node *n, const struct msg_lease_granted *g)
     const int64_t until_us =
         g->term >= m->lease_term ? s->renewed.us + 1000 * (int64_t)g->granted_ms : 0;
     audit_rule_safety(n->c, m->lease_until.us == max(s->lease_before.us, until_us),
-                      "a lease does not run from its request");
+                      "a lease does not run from its request: "
+                      "it ends at %" PRId64 " us instead of %" PRId64 " us",
+                      m->lease_until.us, max(s->lease_before.us, until_us));
 }
 
 static void judge_dismissal(struct audit_node *n, struct proc_id by, uint64_t index)
@@ -341,7 +362,10 @@ static void judge_death(struct audit_node *n, struct proc_id dead, struct instan
     }
 
     audit_rule_safety(n->c, silent_us >= timers_of(n)->node_down_after.us,
-                      "a node is declared dead too early");
+                      "a node is declared dead too early: "
+                      "%s, after %" PRId64 " ms of %" PRId64,
+                      audit_node_name(n, dead.v), silent_us / 1000,
+                      timers_of(n)->node_down_after.us / 1000);
 }
 
 static void judge_commands(struct audit_node *n, struct instant now)
@@ -351,7 +375,9 @@ static void judge_commands(struct audit_node *n, struct instant now)
     const struct member_item *newest = item_at(m, m->tail - 1);
 
     audit_rule_safety(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
-                      "the member's queue is out of order");
+                      "the member's queue is out of order: "
+                      "head %" PRIu64 ", answered %" PRIu64 ", sent %" PRIu64 ", tail %" PRIu64,
+                      m->head, m->answered, m->sent, m->tail);
     audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
                       "a command is in no batch");
     audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now, m->patience),
@@ -427,7 +453,9 @@ void audit_member_turn(struct audit_node *n, struct instant now)
     struct audit_member *s = &n->member;
 
     audit_rule_safety(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
-                      "the roles are not told of a change or a read");
+                      "the roles are not told of a change or a read: "
+                      "%u changes are untold, and of %u reads %u wait and %u have ended",
+                      s->changes, s->pending_reads, m->reads_n, s->reads);
     if (m->head != m->tail) {
         judge_commands(n, now);
     }
@@ -458,17 +486,21 @@ static void look_at_lease(struct audit_node *n, struct members members)
         then |= m->peers[id.v - 1].proven.us >= from_us ? proc_set_of(id) : 0;
         later |= m->peers[id.v - 1].proven.us > from_us ? proc_set_of(id) : 0;
     }
+
+    char names[MEMBERS_NAMES_LEN];
     audit_rule_safety(n->c,
                       members_majority(members, then) &&
                           (members_count(members.voters) == 1 || !members_majority(members, later)),
-                      "the leader's lease is not that of a majority");
+                      "the leader's lease is not that of a majority: "
+                      "it counts from when %s followed",
+                      members_names(n->audit->topology, then, names));
 }
 
 static void look_at_follower(struct audit_node *n, struct proc_id id, struct members members)
 {
     const struct member *m = &n->node->member;
     const struct member_peer *p = &m->peers[id.v - 1];
-    const struct audit_case c = audit_case_of(n->audit, n->c.proc, id.v);
+    const struct audit_case c = audit_node_case(n, id.v);
     const int64_t ticked_us = m->renew_at.us - timers_of(n)->lease_renew.us;
 
     audit_rule_always(c, p->counted.us >= m->served_since.us && p->proven.us > 0,
@@ -528,7 +560,7 @@ void audit_member_look(struct audit_node *n)
     for (uint32_t i = 0; i < m->config.peers_n; i++) {
         const struct proc_id id = m->config.peers[i].id;
         const struct member_peer *p = &m->peers[id.v - 1];
-        const struct audit_case c = audit_case_of(n->audit, n->c.proc, id.v);
+        const struct audit_case c = audit_node_case(n, id.v);
         covered = covered || p->read_covered != 0;
 
         audit_rule_always(c, p->up == n->peers[id.v].up, "a member is wrong about a link");

@@ -14,6 +14,18 @@ static bool has_island(const struct audit_node *n)
     return n->node->island.topology != NULL;
 }
 
+struct audit_case audit_node_case(const struct audit_node *n, uint64_t subject)
+{
+    struct audit_case c = n->c;
+    c.subject = subject;
+    return c;
+}
+
+const char *audit_node_name(const struct audit_node *n, uint64_t id)
+{
+    return id != 0 ? topology_name(n->audit->topology, (struct proc_id){(uint16_t)id}) : "nobody";
+}
+
 struct instant audit_node_now(const struct audit_node *n)
 {
     return sim_proc_clock_at(n->audit->sim_procs[n->c.proc.v], n->audit->shared->heap.now_us);
@@ -33,6 +45,7 @@ static void start(struct audit *a, struct audit_node *n, struct proc_id self)
 {
     n->audit = a;
     n->c = audit_case_of(a, self, 0);
+    n->c.of_raft = true;
     n->node = a->procs[self.v].parts.node;
     n->last = a->procs[self.v].last;
 
@@ -100,7 +113,12 @@ void audit_node_handled(struct audit *a, const struct audit_input *in)
 void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now)
 {
     struct audit_node *n = node_of(a, proc);
-    if (n == NULL || n->node->again) {
+    if (n == NULL) {
+        return;
+    }
+
+    audit_commit_judge(n);
+    if (n->node->again) {
         return;
     }
 

@@ -52,6 +52,10 @@ struct audit_raft {
     uint64_t committed, snapshot, elected_ms;
     uint64_t configured; /* the nodes of the configuration, with the announced spares */
     uint64_t quiet_ms;   /* when it started, or last asked for votes */
+
+    /* When its commit index was last compared with the disks. */
+    uint64_t proven;
+    struct members members;
 };
 
 struct audit_member {
@@ -115,6 +119,9 @@ void audit_node_received(struct audit *a, const struct audit_input *in);
 void audit_node_handled(struct audit *a, const struct audit_input *in);
 void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now);
 
+/* One of the node's several cases of a rule on Raft, such as a follower or an entry. */
+struct audit_case audit_node_case(const struct audit_node *n, uint64_t subject);
+const char *audit_node_name(const struct audit_node *n, uint64_t id);
 struct instant audit_node_now(const struct audit_node *n);
 uint64_t audit_node_now_ms(const struct audit_node *n);
 uint64_t audit_node_election_ms(const struct audit_node *n);
@@ -128,6 +135,9 @@ void audit_raft_start(struct audit_node *n);
 void audit_raft_traced(struct audit_node *n, const struct event *e);
 void audit_raft_turn(struct audit_node *n, struct instant now);
 void audit_raft_look(struct audit_node *n);
+
+void audit_commit_judge(struct audit_node *n);
+void audit_commit_lose(struct audit *a, struct proc_id node);
 
 void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, bool refuses);
 void audit_followers_traced(struct audit_node *n, const struct event *e);

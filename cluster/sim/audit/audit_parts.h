@@ -34,6 +34,10 @@ struct audit_record {
     struct msg_record_tcd row;
 };
 
+struct audit_entry {
+    uint64_t index, term;
+};
+
 struct audit {
     const struct sim_shared *shared;
     const struct topology *topology;
@@ -62,13 +66,15 @@ struct audit {
     struct icm *spare; /* for trial transfers; NULL before the first */
     struct opc *opc;   /* for trial takeovers */
     struct msg scratch, page;
-    uint64_t followed[PROCS_MAX + 1]; /* by node, in any life: the term of its last leader */
+    uint64_t followed[PROCS_MAX + 1];       /* by node, in any life: the term of its last leader */
+    uint64_t committed;                     /* the highest commit index of any node so far */
+    struct audit_entry lost[PROCS_MAX + 1]; /* by node: the last entry on the disks that it lost */
 };
 
 static inline struct audit_case audit_case_of(struct audit *a, struct proc_id proc,
                                               uint64_t subject)
 {
-    return (struct audit_case){&a->rules, proc, subject};
+    return (struct audit_case){.rules = &a->rules, .proc = proc, .subject = subject};
 }
 
 /* Forbid or allow the first unused row of the tables of a running process. */

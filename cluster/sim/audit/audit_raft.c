@@ -100,36 +100,55 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
     const struct audit_peer *f = &n->peers[m->server_id];
     const bool same_term = raft->current_term == s->term_before;
 
-    audit_rule_safety(n->c, raft->commit_index >= s->committed, "the commit index falls");
+    audit_rule_safety(n->c, raft->commit_index >= s->committed,
+                      "the commit index falls: "
+                      "from %" PRIu64 " to %llu",
+                      s->committed, raft->commit_index);
     if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.pre_vote) {
-        audit_rule_always(n->c, s->campaigned || same_term, "a late pre-vote changes the term");
+        audit_rule_always(n->c, s->campaigned || same_term,
+                          "a late pre-vote changes the term: "
+                          "from %" PRIu64 " to %llu",
+                          s->term_before, raft->current_term);
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
                f->term == s->term_before) {
         const bool lost =
             f->less_since_ms != 0 && f->heard_ms - f->less_since_ms >=
                                          REPLICA_LOST_LOG_ELECTIONS * audit_node_election_ms(n);
         audit_rule_always(n->c, same_term != lost,
-                          "a leader is wrong about whether a follower has lost its log");
+                          "a leader is wrong about whether a follower has lost its log: "
+                          "%s had stored entry %" PRIu64 ", and now answers with %llu",
+                          audit_node_name(n, m->server_id), f->stored,
+                          m->append_entries_result.last_log_index);
     } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
         audit_rule_safety(n->c, raft->configuration_committed_index >= s->open_change,
-                          "a second change of the members makes a follower forget the first");
+                          "a second change of the members makes a follower forget the first: "
+                          "the first is entry %" PRIu64
+                          ", and it takes entry %llu for the committed one",
+                          s->open_change, raft->configuration_committed_index);
     }
 
     if (raft->state == RAFT_FOLLOWER && led_term(m) == raft->current_term &&
         m->type == RAFT_APPEND_ENTRIES && !replica_of(n)->rejoin.deaf) {
         audit_rule_always(n->c, raft->follower_state.current_leader.id == m->server_id,
-                          "a follower does not recognise its leader");
+                          "a follower does not recognise its leader: "
+                          "%s leads term %llu, and it follows %s",
+                          audit_node_name(n, m->server_id), raft->current_term,
+                          audit_node_name(n, raft->follower_state.current_leader.id));
 
         uint64_t *followed = &n->audit->followed[n->c.proc.v];
         audit_rule_safety(n->c, !replica_of(n)->rejoin.abstains || raft->current_term >= *followed,
-                          "a node that lost its disk follows a leader that it knew to be replaced");
+                          "a node that lost its disk follows a leader that it knew to be replaced: "
+                          "that of term %llu, after that of term %" PRIu64,
+                          raft->current_term, *followed);
         *followed = raft->current_term;
     }
 
     if (s->abstained && !raft->legacy.closing) {
         const bool votes = !replica_of(n)->rejoin.abstains;
         audit_rule_safety(n->c, !votes || s->refilled,
-                          "a node that lost its disk votes before it has stored the log");
+                          "a node that lost its disk votes before it has stored the log: "
+                          "it has stored entry %llu, and needs %" PRIu64,
+                          raft->last_stored, replica_of(n)->rejoin.committed);
         audit_rule_always(n->c, votes || !s->refilled,
                           "a node that lost its disk abstains although it has stored the log");
     }
@@ -141,6 +160,7 @@ static void on_handled(void *context)
     const struct replica *r = replica_of(n);
     if (r->failure == ERR_OK) {
         judge_handled(n, &r->raft);
+        audit_commit_judge(n);
     }
 
     n->raft.committed = r->raft.commit_index;
@@ -159,7 +179,9 @@ static void on_truncated(void *context, uint64_t index)
                           e->at.us == n->audit->shared->heap.now_us &&
                               (uint64_t)e->value == index &&
                               index + (uint64_t)e->value2 == n->raft.last_before + 1,
-                          "overwritten entries are not logged");
+                          "overwritten entries are not logged: "
+                          "those from %" PRIu64 " to %" PRIu64,
+                          index, n->raft.last_before);
     }
 }
 
@@ -222,7 +244,9 @@ static void read_result(struct audit_node *n, const struct raft_append_entries_r
     } else if (in->type == RAFT_APPEND_ENTRIES && !raft->snapshot.installing) {
         audit_rule_always(
             n->c, m->rejected == 0 || in->append_entries.prev_log_index >= raft->trail.offset,
-            "a follower denies an entry that its snapshot holds");
+            "a follower denies an entry that its snapshot holds: "
+            "entry %llu, with a snapshot at %llu",
+            in->append_entries.prev_log_index, raft->trail.snapshot.index);
     }
 }
 
@@ -237,8 +261,11 @@ static void judge_vote_stored(const struct audit_node *n, uint64_t term, struct 
 {
     const struct sim_disk_stats disk =
         sim_disk_stats(sim_proc_disk(n->audit->sim_procs[n->c.proc.v]));
-    audit_rule_safety(n->c, disk.term > term || (disk.term == term && disk.vote == candidate.v),
-                      "a vote is sent before it is on the disk");
+    audit_rule_safety(
+        n->c, disk.term > term || (disk.term == term && disk.vote == candidate.v),
+        "a vote is sent before it is on the disk: "
+        "it is for %s in term %" PRIu64 ", and the disk has one for %s in term %" PRIu64,
+        audit_node_name(n, candidate.v), term, audit_node_name(n, disk.vote), disk.term);
 }
 
 static void read_request(struct audit_node *n, struct proc_id to, const struct raft_request_vote *m)
@@ -250,7 +277,9 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
     audit_rule_always(n->c, tells_of(logged, m) && (uint64_t)logged->value == m->last_log_index,
                       "a request for a vote is not logged");
     audit_rule_always(n->c, (m->pre_vote && !m->disrupt_leader) || m->term <= s->may_ask_in,
-                      "a candidate skips the pre-vote");
+                      "a candidate skips the pre-vote: "
+                      "it asks in term %llu, and may ask in term %" PRIu64,
+                      m->term, s->may_ask_in);
     if (!m->pre_vote) {
         judge_vote_stored(n, m->term, n->c.proc);
     }
@@ -259,7 +288,9 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
         n->ordered || m->disrupt_leader || audit_node_now(n).us < replica_of(n)->lost_until.us;
     if (m->pre_vote && now != s->quiet_ms && !hurried) {
         audit_rule_always(n->c, now + 1 >= s->quiet_ms + audit_node_election_ms(n),
-                          "a node campaigns before its timeout");
+                          "a node campaigns before its timeout: "
+                          "after %" PRIu64 " ms of %" PRIu64,
+                          now - s->quiet_ms, audit_node_election_ms(n));
     }
     s->quiet_ms = now;
     s->campaign_by_ms = 0;
@@ -275,10 +306,15 @@ static void read_vote(struct audit_node *n, struct proc_id to,
         n->c, tells_of(logged, asked) && (logged->value == BALLOT_GRANTED) == m->vote_granted,
         "a vote is not logged");
     audit_rule_always(n->c, !m->vote_granted || !n->raft.had_leader || asked->disrupt_leader,
-                      "a node that hears its leader votes for another");
+                      "a node that hears its leader votes for another: "
+                      "for %s, %" PRIu64 " ms after it heard %s",
+                      audit_node_name(n, to.v), audit_node_now_ms(n) - n->raft.leader_ms,
+                      audit_node_name(n, n->raft.leader));
     audit_rule_always(
         n->c, m->term >= n->raft.term_before && (!m->vote_granted || m->term == asked->term),
-        "a vote has a wrong term");
+        "a vote has a wrong term: "
+        "%llu; the request has %llu, and the node had %" PRIu64,
+        m->term, asked->term, n->raft.term_before);
     if (m->vote_granted && !m->pre_vote) {
         judge_vote_stored(n, m->term, to);
     }
@@ -293,7 +329,9 @@ static void read_snapshot(struct audit_node *n, const struct raft_install_snapsh
     audit_rule_safety(n->c,
                       registry_snapshot_check(m->data.base, m->data.len) == ERR_OK &&
                           m->last_term != 0 && (row == NULL || row->term == m->last_term),
-                      "a snapshot is sent with wrong content or a wrong term");
+                      "a snapshot is sent with wrong content or a wrong term: "
+                      "it ends with entry %llu of term %llu",
+                      m->last_index, m->last_term);
 }
 
 static void read_timeout_now(struct audit_node *n, struct proc_id to)
@@ -302,7 +340,9 @@ static void read_timeout_now(struct audit_node *n, struct proc_id to)
     raft_index match = 0;
     if (raft_match_index(&r->raft, to.v, &match) == 0) {
         audit_rule_always(n->c, r->raft.leader_state.transferring == (match == replica_last(r)),
-                          "a leader is wrong about whether its successor can take over");
+                          "a leader is wrong about whether its successor can take over: "
+                          "%s has entry %llu of %" PRIu64,
+                          audit_node_name(n, to.v), match, replica_last(r));
     }
 }
 
@@ -410,9 +450,10 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
     } else if (e->kind == EVENT_RAFT_VOTE) {
         const enum ballot reason = (enum ballot)e->value;
         note_ballot(n, &n->peers[e->peer.v].answered, e);
-        audit_rule_always(audit_case_of(n->audit, e->proc, reason),
-                          is_true(n, reason) && strstr(e->text, ballot_meaning(reason)) != NULL,
-                          "the logged reason for a vote is wrong");
+        audit_rule_always(
+            n->c, is_true(n, reason) && strstr(e->text, ballot_meaning(reason)) != NULL,
+            "the logged reason for a vote is wrong: it tells %s \"%s\" in term %" PRId64,
+            audit_node_name(n, e->peer.v), ballot_meaning(reason), e->value2);
     } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
                e->kind == EVENT_RAFT_FOLLOWER) {
         audit_followers_traced(n, e);
@@ -430,7 +471,10 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
         audit_rule_always(n->c,
                           raft->follower_state.current_leader.id == s->leader &&
                               raft->current_term == s->leader_term,
-                          "a follower keeps a leader that it has lost, or one of an earlier term");
+                          "a follower keeps a leader that it has lost, or one of an earlier term: "
+                          "it follows %s in term %llu, and last heard %s in term %" PRIu64,
+                          audit_node_name(n, raft->follower_state.current_leader.id),
+                          raft->current_term, audit_node_name(n, s->leader), s->leader_term);
     }
     if (s->campaign_by_ms == 0) {
         return;
@@ -442,7 +486,9 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
         return;
     }
     audit_rule_always(n->c, (uint64_t)now.us / 1000 <= s->campaign_by_ms,
-                      "a voter that has lost its leader misses its turn to campaign");
+                      "a voter that has lost its leader misses its turn to campaign: "
+                      "by %" PRIu64 " ms",
+                      (uint64_t)now.us / 1000 - s->campaign_by_ms);
 }
 
 void audit_raft_look(struct audit_node *n)

@@ -17,11 +17,15 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
 {
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         audit_rule_safety(c, registry_forward(r, r->forwards[i].number) == r->forwards[i].to,
-                          "a forward cannot be found");
+                          "a forward cannot be found: "
+                          "that of %s",
+                          r->forwards[i].number);
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
         audit_rule_safety(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
-                          "a setting cannot be found");
+                          "a setting cannot be found: "
+                          "%s",
+                          r->settings[i].key);
     }
 }
 
@@ -29,7 +33,9 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
 static void look_at_snapshot(struct audit *a, struct audit_case c, const struct registry *r)
 {
     audit_rule_safety(c, r->hash == registry_row_hash(r),
-                      "the registry's hash is not that of its rows");
+                      "the registry's hash is not that of its rows: "
+                      "at entry %" PRIu64,
+                      r->applied);
 
     const size_t room = registry_snapshot_room(r);
     uint8_t *bytes = memory_bytes(room);
@@ -42,7 +48,9 @@ static void look_at_snapshot(struct audit *a, struct audit_case c, const struct 
     err = registry_snapshot_decode(a->copy, &a->scratch, bytes, len);
     audit_rule_safety(
         c, err == ERR_OK && registry_row_hash(a->copy) == r->hash && a->copy->applied == r->applied,
-        "a snapshot does not restore the registry");
+        "a snapshot does not restore the registry: "
+        "that of entry %" PRIu64,
+        r->applied);
     free(bytes);
 }
 
@@ -106,22 +114,28 @@ static void look_at_member(struct audit *a, const struct node *n)
 {
     const struct member *m = &n->member;
     const struct instant now = a->procs[n->config.self.v].now;
-    struct audit_case c = audit_case_of(a, n->config.self, 0);
+    struct audit_case c = a->procs[n->config.self.v].node.c;
 
     audit_rule_safety(c, m->lease_until.us <= now.us + a->topology->timers.lease_grant.us,
-                      "a lease is longer than a grant");
+                      "a lease is longer than a grant: "
+                      "%" PRId64 " ms against %" PRId64 " ms",
+                      (m->lease_until.us - now.us) / 1000,
+                      a->topology->timers.lease_grant.us / 1000);
     if (n->spare || !proc_id_some(a->leader)) {
         return;
     }
     audit_rule_eventually(c, AUDIT_CLEAR, m->leased, "a member gets no lease");
     audit_rule_eventually(c, AUDIT_CLEAR, !m->replica.rejoin.abstains,
-                          "a node that lost its disk does not vote again");
+                          "a node that lost its disk does not vote again: "
+                          "it has entry %" PRIu64 ", and needs %" PRIu64,
+                          replica_last(&m->replica), m->replica.rejoin.committed);
 
+    const uint64_t last = replica_last(&a->procs[a->leader.v].parts.node->member.replica);
     c.subject = replica_applied(&m->replica);
-    audit_rule_eventually(c, AUDIT_CLEAR,
-                          c.subject >=
-                              replica_last(&a->procs[a->leader.v].parts.node->member.replica),
-                          "a replica stays behind");
+    audit_rule_eventually(c, AUDIT_CLEAR, c.subject >= last,
+                          "a replica stays behind: "
+                          "it has applied entry %" PRIu64 ", and the leader has %" PRIu64,
+                          c.subject, last);
 
     /* Retries would hide a lost request or answer, so the first try must succeed. */
     const int64_t since_us = now.us - a->topology->timers.raft_election.us / 2;
@@ -135,13 +149,15 @@ static void look_at_member(struct audit *a, const struct node *n)
     audit_rule_eventually(c, AUDIT_CLEAR,
                           replica_applied(&m->replica) <=
                               c.subject + 2 * (uint64_t)m->replica.snapshot_every,
-                          "the log is not compacted");
+                          "the log is not compacted: "
+                          "the snapshot is at entry %" PRIu64 ", and entry %" PRIu64 " is applied",
+                          c.subject, replica_applied(&m->replica));
 }
 
 void audit_replica_look(struct audit *a, struct node *n)
 {
-    const struct audit_case c = audit_case_of(a, n->config.self, 0);
-    struct audit_node *own = &a->procs[c.proc.v].node;
+    struct audit_node *own = &a->procs[n->config.self.v].node;
+    const struct audit_case c = own->c;
 
     look_at_devices(a, n);
     look_at_member(a, n);

@@ -2,20 +2,38 @@
 
 #include "node/base/checksum.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
-#define SOON_LOOKS       2
-#define EVENTUALLY_LOOKS 12
-
-void audit_rule_break(struct audit_case c, const char *rule)
+void audit_rule_break(struct audit_case c, const char *condition, const char *rule, ...)
 {
     struct audit_rules *r = c.rules;
-    if (r->broken[0] == '\0') {
-        snprintf(r->broken, sizeof r->broken, "%s at %" PRId64 " ms: %s (case %" PRIu64 ")",
-                 topology_name(r->topology, c.proc), *r->now_us / 1000, rule, c.subject);
+    if (r->broken[0] != '\0') {
+        return;
     }
+
+    char said[CHECK_OBSERVED_LEN];
+    va_list values;
+    va_start(values, rule);
+    vsnprintf(said, sizeof said, rule, values);
+    va_end(values);
+
+    const int rule_len = (int)strcspn(said, ":");
+    r->of_raft = c.of_raft;
+    r->example = (struct check_example){.at_us = *r->now_us, .proc = c.proc};
+    snprintf(r->example.finding, sizeof r->example.finding, "%.*s", rule_len, said);
+
+    char *end = said + rule_len;
+    const size_t room = sizeof said - (size_t)rule_len;
+    const bool shows_condition = *end == '\0' && strcmp(condition, "false") != 0;
+    if (shows_condition && c.subject != 0) {
+        snprintf(end, room, ": for case %" PRIu64 ", the audit expected `%s`", c.subject,
+                 condition);
+    } else if (shows_condition) {
+        snprintf(end, room, ": the audit expected `%s`", condition);
+    }
+    snprintf(r->broken, sizeof r->broken, "%s at %" PRId64 " ms: %.440s",
+             topology_name(r->topology, c.proc), *r->now_us / 1000, said);
 }
 
 /* The slot depends on the text, not on its address, so that every build judges the same cases. */
@@ -31,12 +49,12 @@ static bool is_about(const struct audit_open *open, struct audit_case c, const c
            open->about.subject == c.subject;
 }
 
-static void doubt(struct audit_case c, bool ok, const char *rule, uint64_t patience)
+bool audit_rule_lasts(struct audit_case c, enum audit_calm from, bool ok, const char *rule,
+                      uint64_t looks)
 {
     struct audit_rules *r = c.rules;
-    if (ok) {
-        audit_rule_always(c, true, rule);
-        return;
+    if (!audit_rule_fails(c, AUDIT_ALL, from, ok)) {
+        return false;
     }
 
     struct audit_open *open = &r->doubts[slot_of(c, rule)];
@@ -44,22 +62,9 @@ static void doubt(struct audit_case c, bool ok, const char *rule, uint64_t patie
         *open = (struct audit_open){rule, c, r->looks, r->looks};
     } else if (is_about(open, c, rule)) {
         open->last = r->looks;
-        audit_rule_always(c, open->last - open->first < patience, rule);
+        return open->last - open->first >= looks;
     }
-}
-
-void audit_rule_soon(struct audit_case c, enum audit_calm from, bool ok, const char *rule)
-{
-    if (c.rules->calm >= from) {
-        doubt(c, ok, rule, SOON_LOOKS);
-    }
-}
-
-void audit_rule_eventually(struct audit_case c, enum audit_calm from, bool ok, const char *rule)
-{
-    if (c.rules->calm >= from) {
-        doubt(c, ok, rule, EVENTUALLY_LOOKS);
-    }
+    return false;
 }
 
 void audit_rule_owe(struct audit_case c, const char *rule)
@@ -96,8 +101,10 @@ void audit_rule_look(struct audit_rules *r, enum audit_calm calm)
     r->looks++;
 
     for (const struct audit_open *d = r->debts; d < r->debts + AUDIT_RULE_SLOTS; d++) {
-        if (d->rule != NULL && r->looks - d->first > EVENTUALLY_LOOKS) {
-            audit_rule_always(d->about, false, d->rule);
+        if (d->rule != NULL) {
+            audit_rule_always(d->about, r->looks - d->first <= AUDIT_RULE_LATE,
+                              "%s: case %" PRIu64 " has waited for %" PRIu64 " looks", d->rule,
+                              d->about.subject, r->looks - d->first);
         }
     }
 }

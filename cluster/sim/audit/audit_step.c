@@ -49,7 +49,7 @@ void audit_step_end(struct audit_step *s)
 {
     if (s->rule != NULL) {
         const bool fits = s->reason == AUDIT_STEP_ANY || s->reason == s->reasons[s->reply];
-        audit_rule_always(s->about, audit_step_has_sent(s, s->reply) && fits, s->rule);
+        audit_rule_always(s->about, audit_step_has_sent(s, s->reply) && fits, "%s", s->rule);
     }
 }
 

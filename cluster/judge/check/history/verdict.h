@@ -46,6 +46,7 @@ struct check_result {
     bool must;                    /* if this result is inconclusive, so is the run */
     bool blind;                   /* inconclusive for lack of evidence, and not for lack of cases */
     bool stood_still;             /* a standstill of the machine can explain what was observed */
+    bool of_raft;                 /* it judges replication, on which all else rests */
     bool decides;                 /* this result decided the run's verdict */
     /* The limits that the promise sets; 0: the judge's default. */
     int64_t at_most_us;

@@ -121,6 +121,100 @@ TEST(test_audit__a_voter_or_candidate_that_does_not_store_its_vote_fails)
     }
 }
 
+static int (*send_message)(struct raft_io *, struct raft_io_send *, const struct raft_message *,
+                           raft_io_send_cb);
+
+/* The follower confirms all that it has received, whether it is written or not. */
+static int confirm_early(struct raft_io *io, struct raft_io_send *req, const struct raft_message *m,
+                         raft_io_send_cb cb)
+{
+    struct raft_message early = *m;
+    if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.rejected == 0) {
+        early.append_entries_result.last_log_index = raft_last_index(io->data);
+    }
+    return send_message(io, req, &early, cb);
+}
+
+static void write_forward(struct sim_world *w)
+{
+    struct node *leader = parts(w, sim_world_leader(w).v).node;
+    const struct msg_command forward = {.kind = COMMAND_FORWARD, .number = "1001", .text = "1002"};
+    assert_int_equal(member_propose(&leader->member, leader->now, &forward, 0), ERR_OK);
+}
+
+TEST(test_audit__an_entry_must_be_on_the_disks_of_a_majority_when_it_is_committed)
+{
+    for (int lies = 0; lies < 2; lies++) {
+        struct sim_world *w = rested(AUDIT_SAFETY);
+        for (struct proc_id id = {PUB}; id.v <= SUB2; id.v++) {
+            struct replica *r = &parts(w, id.v).node->member.replica;
+            if (proc_id_eq(id, sim_world_leader(w))) {
+                continue;
+            }
+
+            sim_disk_set(sim_proc_disk(sim_world_proc(w, id)),
+                         &(struct sim_disk_faults){.slow = {S / 10}});
+            if (lies) {
+                send_message = r->io_send;
+                r->io_send = confirm_early;
+            }
+        }
+
+        write_forward(w);
+        if (lies) {
+            ends_with(w, VERDICT_FAIL,
+                      "before a majority has it on disk: of the voters pub,sub1,sub2, entry");
+        } else {
+            ends_with(w, VERDICT_PASS, "no safety rule was broken");
+        }
+    }
+}
+
+/* The audit judges the leader's last commit again, after both followers have lost their disks. */
+TEST(test_audit__a_lost_disk_counts_only_for_the_entries_that_it_had)
+{
+    for (int had = 0; had < 2; had++) {
+        struct sim_world *w = rested(AUDIT_SAFETY);
+        struct audit *a = sim_world_audit(w);
+        const struct proc_id leader = sim_world_leader(w);
+        for (struct proc_id id = {PUB}; id.v <= SUB2; id.v++) {
+            if (!proc_id_eq(id, leader)) {
+                sim_proc_stop(sim_world_proc(w, id));
+                sim_proc_wipe(sim_world_proc(w, id));
+                a->lost[id.v].index -= !had;
+            }
+        }
+
+        a->procs[leader.v].node.raft.proven = 0;
+        audit_commit_judge(&a->procs[leader.v].node);
+        assert_int_equal(a->rules.broken[0] == '\0', had);
+        sim_world_free(&w);
+    }
+}
+
+TEST(test_audit__a_failure_has_its_process_its_time_and_what_was_compared)
+{
+    struct check_result result;
+    struct sim_world *w = rested(AUDIT_ALL);
+    const int64_t from_us = sim_world_now(w);
+    const uint16_t follower = sim_world_leader(w).v == PUB ? SUB1 : PUB;
+    parts(w, follower).node->member.lease_until.us += 60 * S;
+    sim_world_run(w, from_us + S);
+    sim_world_finish(w);
+    audit_judge(sim_world_audit(w), &result);
+    sim_world_free(&w);
+
+    assert_true(result.of_raft);
+    assert_int_equal(result.example.proc.v, follower);
+    assert_in_range(result.example.at_us, from_us, from_us + S);
+    assert_string_equal(result.example.finding, "a lease is longer than a grant");
+    assert_non_null(strstr(result.observed, " ms against "));
+
+    w = rested(AUDIT_ALL);
+    parts(w, ICMA).icm->mds.recovery.given = parts(w, ICMA).icm->mds.recovery.reserved + 2;
+    ends_with(w, VERDICT_FAIL, "the audit expected `s.recovery_key >= m->recovery.given");
+}
+
 TEST(test_audit__a_leaked_call_fails)
 {
     struct sim_world *w = rested(AUDIT_ALL);

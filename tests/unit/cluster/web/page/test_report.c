@@ -404,6 +404,19 @@ TEST(test_report__a_failure_that_only_the_simulation_saw_fails_its_recorded_run)
     tear_down();
 }
 
+TEST(test_report__a_failure_of_the_audit_leads_to_the_events_of_its_process)
+{
+    char steps[256];
+    good_run_make();
+    snprintf(steps, sizeof steps,
+             "{\"simulated\": [{\"id\": \"STATE-SIM\", \"at_us\": %lld, \"process\": 2}]}",
+             (long long)good.begin_us + 1500000);
+    judge_with(steps);
+
+    assert_non_null(strstr(first_reason("command"), "--node sub1 --at 1.501s"));
+    tear_down();
+}
+
 /* The verdict of a run with an impossible step, in which one check failed. */
 static enum verdict verdict_beside_impossible_step(const char *id, bool safety_first)
 {
