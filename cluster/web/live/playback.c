@@ -244,6 +244,25 @@ enum err playback_seek(struct playback *t, int64_t at_us, const struct playback_
                    t->view.late_id, t->head.id, at_us);
 }
 
+/* Move the view over the checkpoints that show no stop since `after_us`, within `events_max`. A
+ * checkpoint that lacks a late row cannot show that. */
+static void skip_checkpoints(struct playback *t, int64_t after_us, enum dashboard_stop stop,
+                             uint64_t events_max)
+{
+    const struct playback_cursor *last = &t->view;
+    for (size_t k = 0; k < t->checkpoints_n; k++) {
+        const struct playback_cursor *c = &t->checkpoints[k];
+        if (c->at_us > last->at_us && c->dashboard->stop_us[stop] <= after_us &&
+            c->late_id <= c->id && c->dashboard->site.total.events < events_max) {
+            last = c;
+        }
+    }
+
+    if (last != &t->view) {
+        copy(t, &t->view, last);
+    }
+}
+
 enum err playback_next(struct playback *t, int64_t after_us, enum dashboard_stop stop,
                        int64_t *ret_at_us)
 {
@@ -258,10 +277,13 @@ enum err playback_next(struct playback *t, int64_t after_us, enum dashboard_stop
         return ERR_OK;
     }
 
+    const uint64_t events_max = t->view.dashboard->site.total.events + PLAYBACK_SEARCH;
+    skip_checkpoints(t, after_us, stop, events_max);
+
     const int64_t *stop_us = &t->view.dashboard->stop_us[stop];
     const struct move move = {.cursor = &t->view,
                               .playback = t,
-                              .events_max = t->view.dashboard->site.total.events + PLAYBACK_SEARCH,
+                              .events_max = events_max,
                               .stop_us = stop_us,
                               .after_us = after_us};
     TRY(advance(move, t->view.late_id, t->head.id, t->head.at_us));

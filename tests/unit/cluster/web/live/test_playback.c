@@ -63,3 +63,55 @@ TEST(test_playback__a_seek_applies_each_earlier_event_exactly_once)
     playback_deinit(&t);
     runfile_free(&file);
 }
+
+static int count_row(unsigned type, void *rows, void *statement, void *unused)
+{
+    (void)type, (void)statement, (void)unused;
+    (*(int64_t *)rows)++;
+    return 0;
+}
+
+/* There is one event each microsecond, and three of them are elections. */
+TEST(test_playback__the_next_stop_is_found_without_reading_the_events_before_it)
+{
+    const int64_t first_us = 5000, near_us = 60000, far_us = near_us + PLAYBACK_SEARCH + 20000;
+    struct runfile *file = NULL;
+    struct playback t;
+    small_topology(&topology);
+    assert_int_equal(runfile_open(":memory:", &topology, &file), ERR_OK);
+
+    for (int64_t at_us = FROM_US; at_us <= far_us + 10; at_us++) {
+        struct event e = {.kind = EVENT_STATE_HASH, .proc.v = 1, .at.us = at_us};
+        if (at_us == first_us || at_us == near_us || at_us == far_us) {
+            e.kind = EVENT_RAFT_STATE;
+            e.value = RAFT_STATE_CANDIDATE;
+        }
+        assert_int_equal(runfile_event(file, &e), ERR_OK);
+    }
+
+    playback_init(
+        &t, &(struct playback_config){file, &topology, FROM_US, 0, 64 * dashboard_size(&topology)});
+    while (t.head.at_us < far_us + 10) {
+        assert_int_equal(playback_read(&t, far_us + 10), ERR_OK);
+    }
+
+    const int64_t answers[][2] = {{FROM_US, first_us},
+                                  {first_us, near_us},
+                                  {near_us - 1, near_us},
+                                  {near_us, near_us + PLAYBACK_SEARCH},
+                                  {near_us + PLAYBACK_SEARCH, far_us},
+                                  {far_us, 0}};
+    int64_t rows = 0;
+    sqlite3_trace_v2(runfile_db(file), SQLITE_TRACE_ROW, count_row, &rows);
+    for (size_t i = 0; i < sizeof answers / sizeof answers[0]; i++) {
+        int64_t at_us = 0;
+        rows = 0;
+        assert_int_equal(playback_next(&t, answers[i][0], DASHBOARD_ELECTION, &at_us), ERR_OK);
+
+        assert_int_equal(at_us, answers[i][1]);
+        assert_in_range(rows, 0, 2 * PLAYBACK_SLICE + 2);
+    }
+
+    playback_deinit(&t);
+    runfile_free(&file);
+}
