@@ -93,6 +93,10 @@ const enum event_kind story_context_kinds[] = {
     EVENT_FALLBACK,      EVENT_SIP_RECEIVED,  EVENT_SIP_SENT,
     EVENT_RAFT_SERVING,  EVENT_PROCESS_START, EVENT_NONE};
 
+/* What story_take remembers before a story has begun. */
+const enum event_kind story_prelude_kinds[] = {EVENT_SIP_RECEIVED, EVENT_SIP_SENT,
+                                               EVENT_RAFT_SERVING, EVENT_PROCESS_START, EVENT_NONE};
+
 static bool of_cluster(const struct story *s, const struct event *e)
 {
     /* No call depends on the recorder, which a busy machine may hold up. */
@@ -150,7 +154,10 @@ static void follow_links(struct story *s)
                    (story_has(s, l->from) && join(s, l->to)) || more;
         }
     }
-    s->links_n = 0;
+
+    free(s->links);
+    s->links = NULL;
+    s->links_n = s->links_cap = 0;
 }
 
 static void insert(struct story *s, size_t at, const struct event *e)
@@ -269,7 +276,9 @@ bool story_is_told(const struct story *s)
 
 void story_take(struct story *s, const struct event *e)
 {
-    follow_links(s);
+    if (s->links_n > 0) {
+        follow_links(s);
+    }
     if (s->told || node_deaths_is_echo(&s->deaths, e)) {
         return;
     }

@@ -24,8 +24,9 @@ void story_link(struct story *s, const struct event *e);
 void story_take(struct story *s, const struct event *e);
 /* To read less, pass only the events of call_state to story_link. Then pass those of story_calls to
  * story_expect, and those and the events of story_context_kinds to story_take, until the story is
- * told. The list of kinds ends with EVENT_NONE. */
-extern const enum event_kind story_context_kinds[];
+ * told. Before the first event of its calls, story_prelude_kinds are enough. Both lists end with
+ * EVENT_NONE. */
+extern const enum event_kind story_context_kinds[], story_prelude_kinds[];
 const struct call_id *story_calls(struct story *s, size_t *ret_n);
 void story_expect(struct story *s, const struct event *e);
 bool story_is_told(const struct story *s);
