@@ -4,6 +4,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/query/browse.h"
 #include "cluster/lab/query/recorded_run.h"
+#include "cluster/lab/query/run_player.h"
 #include "cluster/lab/query/watch_screen.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/screen.h"
@@ -31,12 +32,6 @@ struct watching {
     struct browse browse;
     struct frame frame;
 };
-
-static void reset_dashboard(struct watching *w)
-{
-    dashboard_free(&w->dashboard);
-    w->browse.dashboard = w->dashboard = dashboard_new(w->picture.topology);
-}
 
 /* Wait for a key. A key that the lists handle is returned as SCREEN_KEY_NONE. */
 static int next_key(struct watching *w, uint32_t wait_ms)
@@ -106,22 +101,6 @@ static void live(struct watching *w)
     tail_free(&tail);
 }
 
-/* Feed the events in (from_us, to_us] to the dashboard. To go back in time, start over. */
-static void take_events(struct watching *w, int64_t from_us, int64_t to_us)
-{
-    const struct history *h = &w->s->past->whole.history;
-    if (to_us < from_us) {
-        reset_dashboard(w);
-        from_us = INT64_MIN;
-    }
-
-    for (size_t i = 0; i < h->events_n && h->events[i].at.us <= to_us; i++) {
-        if (h->events[i].at.us > from_us) {
-            dashboard_take(w->dashboard, &h->events[i]);
-        }
-    }
-}
-
 static const char *replay_note(bool paused, bool at_end)
 {
     if (paused) {
@@ -130,19 +109,16 @@ static const char *replay_note(bool paused, bool at_end)
     return at_end ? "  end" : "";
 }
 
-static void play_recording(struct watching *w, bool from_begin)
+static enum err play_recording(struct watching *w, struct run_player *player, int64_t at)
 {
     struct view *s = w->s;
     const struct recorded_run *p = s->past;
-    int64_t at = from_begin ? p->begin_us : s->cluster_status.at_us;
-    int64_t shown = INT64_MIN;
     int64_t last = tick_now_us();
     bool paused = false;
 
     while (!tick_interrupted()) {
-        take_events(w, shown, at);
-        shown = at;
-        replay_to(p->replay, at, &s->cluster_status);
+        const int64_t shown = at;
+        TRY(run_player_seek(player, at, &s->cluster_status));
 
         char moment[WORKDIR_PATH_MAX];
         cluster_view_moment(s, moment, sizeof moment);
@@ -177,6 +153,28 @@ static void play_recording(struct watching *w, bool from_begin)
             at = min(at, p->end_us);
         }
     }
+    return ERR_OK;
+}
+
+static int open_screen(void)
+{
+    tick_catch_interrupts();
+    if (!screen_open()) {
+        return outcome_error(OUTCOME_IO, NULL, "the terminal cannot be drawn on");
+    }
+    return OUTCOME_DONE;
+}
+
+static int watch_recording(struct watching *w, struct run_player *player, int64_t at_us)
+{
+    /* A late moment can take seconds. Its time must not count as played, and ^C must end it. */
+    enum err err = run_player_seek(player, at_us, &w->s->cluster_status);
+    if (err == ERR_OK) {
+        TRY(open_screen());
+        err = play_recording(w, player, at_us);
+        screen_close();
+    }
+    return recorded_run_outcome(w->s->past, err);
 }
 
 static bool plays_run;
@@ -223,21 +221,19 @@ int command_watch(const struct options *o, struct view *s)
     w.browse.s = w.s = s;
     w.picture.topology = &s->cluster.topology;
     w.picture.name = s->cluster.name;
-    reset_dashboard(&w);
-    if (s->past != NULL) {
-        TRY(recorded_run_load(s->past));
+
+    const struct recorded_run *p = s->past;
+    w.browse.dashboard = w.dashboard = dashboard_new(p != NULL ? &p->topology : w.picture.topology);
+    if (p != NULL) {
+        struct run_player *player = run_player_new(p->sketch, p->replay, w.dashboard);
+        const int code =
+            watch_recording(&w, player, o->at != NULL ? s->cluster_status.at_us : p->begin_us);
+        run_player_free(&player);
+        return code;
     }
 
-    tick_catch_interrupts();
-    if (!screen_open()) {
-        return outcome_error(OUTCOME_IO, NULL, "the terminal cannot be drawn on");
-    }
-
-    if (s->past != NULL) {
-        play_recording(&w, o->at == NULL);
-    } else {
-        live(&w);
-    }
+    TRY(open_screen());
+    live(&w);
     screen_close();
     return OUTCOME_DONE;
 }

@@ -145,6 +145,8 @@ shows() { shown | grep -- "$1"; }
     drawn "paused"
     press f
     drawn "(fault + 0.000 s)  paused"
+    press $'\e[D'
+    drawn "small  healthy .*(fault - 1.000 s)  paused"
     press ' '
     press q
     wait "$watching"

@@ -327,11 +327,6 @@ enum err load_run(struct runfile *runfile, const struct topology *topology, stru
 
 /* -- Some events and their legs, from a sketch. -- */
 
-struct leg_call {
-    struct call_id call;
-    int64_t id;
-};
-
 struct batch {
     const struct run_outline *sketch;
     struct load load;
@@ -340,8 +335,6 @@ struct batch {
     size_t most;
     load_take *take;
     void *context;
-    struct leg_call *calls; /* of all legs, sorted */
-    size_t calls_n, calls_room;
     enum err err;
 };
 
@@ -405,34 +398,6 @@ enum err load_chosen(struct run_outline *s, const struct event_choice *choice,
     return ERR_OK;
 }
 
-static void note_call(void *batch, int64_t id, struct call_id call)
-{
-    struct batch *b = batch;
-    b->calls = memory_grow(b->calls, b->calls_n, &b->calls_room, sizeof *b->calls);
-    b->calls[b->calls_n++] = (struct leg_call){call, id};
-}
-
-static int by_call(const void *a, const void *b)
-{
-    return compare(((const struct leg_call *)a)->call.v, ((const struct leg_call *)b)->call.v);
-}
-
-static void add_legs_of(const struct batch *b, struct call_id call, struct sorted_keys *ids)
-{
-    const struct leg_call wanted = {.call = call};
-    const struct leg_call *leg = bsearch(&wanted, b->calls, b->calls_n, sizeof wanted, by_call);
-    if (leg == NULL) {
-        return;
-    }
-
-    while (leg > b->calls && call_id_eq(leg[-1].call, call)) {
-        leg--;
-    }
-    for (; leg < b->calls + b->calls_n && call_id_eq(leg->call, call); leg++) {
-        sorted_keys_add(ids, leg->id);
-    }
-}
-
 static void hand_over(struct batch *b)
 {
     struct history *h = &b->load.history;
@@ -440,7 +405,7 @@ static void hand_over(struct batch *b)
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &b->load.events[i];
         if (e->kind == EVENT_CALL_BEGIN || e->kind == EVENT_CALL_STATE) {
-            add_legs_of(b, e->call, &ids);
+            run_outline_legs_of(b->sketch, e->call, &ids);
         }
     }
     sorted_keys_sort(&ids);
@@ -467,25 +432,19 @@ static void fill_batch(void *batch, const struct event *e)
     append_event(b, e);
 }
 
-enum err load_batches(struct run_outline *s, int64_t until_us, size_t most, load_take *take,
-                      void *context)
+enum err load_batches(struct run_outline *s, int64_t from_us, int64_t until_us, size_t most,
+                      load_take *take, void *context)
 {
-    struct batch b = {.sketch = s,
-                      .most = most,
-                      .take = take,
-                      .context = context,
-                      .calls = memory_new(1, sizeof(struct leg_call))};
-    enum err err = run_tables_leg_calls(s->db, note_call, &b);
-    if (err == ERR_OK) {
-        qsort(b.calls, b.calls_n, sizeof *b.calls, by_call);
-        err = run_outline_each(s, &(struct event_choice){0}, INT64_MIN, until_us, fill_batch, &b);
-    }
+    TRY(run_outline_read_calls(s));
+
+    struct batch b = {.sketch = s, .most = most, .take = take, .context = context};
+    const enum err err =
+        run_outline_each(s, &(struct event_choice){0}, from_us, until_us, fill_batch, &b);
     if (err == ERR_OK && b.load.history.events_n > 0) {
         hand_over(&b);
     }
 
     load_free(&b.load);
-    free(b.calls);
     return err != ERR_OK ? err : b.err;
 }
 

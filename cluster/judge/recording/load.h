@@ -7,6 +7,8 @@
 #include "cluster/judge/recording/trimmed.h"
 #include "node/base/wall.h"
 
+#define LOAD_BATCH_EVENTS 16384 /* a good `most` for load_batches */
+
 struct run_outline;
 
 struct load {
@@ -33,11 +35,11 @@ MUST_CHECK enum err load_piece(struct run_outline *whole, const struct history_p
  * has the span of the whole run. Errors as load_run. */
 MUST_CHECK enum err load_chosen(struct run_outline *sketch, const struct event_choice *choice,
                                 struct load *ret_load);
-/* Give `take` the events of a sketch until a moment, `most` at a time. Each batch has the legs of
- * the calls that begin or change in it. Errors as load_run. */
+/* Give `take` the events of a sketch in from_us..until_us, `most` at a time. Each batch has the
+ * legs of the calls that begin or change in it. Errors as load_run. */
 typedef void load_take(void *context, const struct history *batch);
-MUST_CHECK enum err load_batches(struct run_outline *sketch, int64_t until_us, size_t most,
-                                 load_take *take, void *context);
+MUST_CHECK enum err load_batches(struct run_outline *sketch, int64_t from_us, int64_t until_us,
+                                 size_t most, load_take *take, void *context);
 /* Make later loads of this run file omit everything before a moment, so that a restarted cluster
  * shows only its last life.
  * Errors   ERR_IO */

@@ -158,12 +158,31 @@ static bool is_short(const struct run_survey *survey, int64_t from_us, int64_t u
     return period_us * INDEX_COST < (double)survey->last_us - (double)survey->first_us;
 }
 
+/* The index has the times on each life's own clock, so it is searched once for each shift. */
+static void add_shifted_period(sqlite3_str *sql, const struct life_clocks *lives, int64_t from_us,
+                               int64_t until_us)
+{
+    sqlite3_str_appendall(sql, " AND id IN (SELECT id FROM (SELECT DISTINCT column1 AS shift_us"
+                               " FROM (VALUES (0)");
+    for (size_t i = 0; i < lives->n; i++) {
+        sqlite3_str_appendf(sql, ",(%lld)", (long long)lives->at[i].shift_us);
+    }
+    sqlite3_str_appendf(sql,
+                        ")) CROSS JOIN event WHERE at_us BETWEEN %lld - shift_us"
+                        " AND %lld - shift_us)",
+                        (long long)from_us, (long long)until_us);
+}
+
 /* Start the query for the rows of from_us..until_us that meet `condition`, which is freed. The
  * index gives the order, unless a life ran on a clock that was not measured. */
 static enum err start(struct run_events *r, sqlite3_str *condition, bool by_index, int64_t from_us,
                       int64_t until_us)
 {
     const bool shifted = r->survey->shifted;
+    if (shifted && by_index && is_short(r->survey, from_us, until_us)) {
+        add_shifted_period(condition, &r->survey->lives, from_us, until_us);
+    }
+
     char *where = sqlite3_str_finish(condition);
     memory_need(where != NULL);
     char *sql = sqlite3_mprintf(
@@ -196,7 +215,10 @@ enum err run_events_choose(struct run_events *r, const struct event_choice *choi
                            int64_t until_us)
 {
     sqlite3_str *condition = sqlite3_str_new(r->db);
+    sqlite3_str_appendall(condition, "(");
     const bool searches = add_choice(condition, r, choice);
+    sqlite3_str_appendall(condition, ")");
+
     const bool by_index =
         event_choice_is_all(choice) || (searches && is_short(r->survey, from_us, until_us));
     return start(r, condition, by_index, from_us, until_us);

@@ -21,6 +21,11 @@ static const enum event_kind sketched[] = {
     EVENT_CLAIM_ENDED,   EVENT_NONE};
 static const enum event_kind of_writes[] = {EVENT_WRITE_DUE, EVENT_WRITE_ANSWERED, EVENT_NONE};
 
+struct run_outline_call {
+    struct call_id call;
+    int64_t leg_id;
+};
+
 /* What is needed only while the outline is made. */
 struct outliner {
     struct run_outline *s;
@@ -436,6 +441,7 @@ void run_outline_free(struct run_outline **whole)
     free(s->legs);
     free(s->rows);
     free(s->marks.at);
+    free(s->calls);
     free(s);
     *whole = NULL;
 }
@@ -471,6 +477,47 @@ enum err run_outline_each(struct run_outline *s, const struct event_choice *choi
     const enum err err = run_events_error(s->events);
     run_events_stop(s->events);
     return err;
+}
+
+static void note_call(void *outline, int64_t id, struct call_id call)
+{
+    struct run_outline *s = outline;
+    s->calls = memory_grow(s->calls, s->calls_n, &s->calls_room, sizeof *s->calls);
+    s->calls[s->calls_n++] = (struct run_outline_call){call, id};
+}
+
+static int by_call(const void *a, const void *b)
+{
+    const struct run_outline_call *x = a;
+    const struct run_outline_call *y = b;
+    return compare(x->call.v, y->call.v);
+}
+
+enum err run_outline_read_calls(struct run_outline *s)
+{
+    if (s->calls == NULL) {
+        s->calls = memory_new(1, sizeof *s->calls);
+        TRY(run_tables_leg_calls(s->db, note_call, s));
+        qsort(s->calls, s->calls_n, sizeof *s->calls, by_call);
+    }
+    return ERR_OK;
+}
+
+void run_outline_legs_of(const struct run_outline *s, struct call_id call, struct sorted_keys *ids)
+{
+    const struct run_outline_call wanted = {.call = call};
+    const struct run_outline_call *leg =
+        bsearch(&wanted, s->calls, s->calls_n, sizeof wanted, by_call);
+    if (leg == NULL) {
+        return;
+    }
+
+    while (leg > s->calls && call_id_eq(leg[-1].call, call)) {
+        leg--;
+    }
+    for (; leg < s->calls + s->calls_n && call_id_eq(leg->call, call); leg++) {
+        sorted_keys_add(ids, leg->leg_id);
+    }
 }
 
 size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us)

@@ -30,7 +30,9 @@ struct run_outline {
     struct run_outline_span *legs;
     struct run_outline_row *rows;
     size_t legs_n, rows_n;
-    struct sorted_keys marks; /* private: the time of every so many events */
+    struct sorted_keys marks;       /* private: the time of every so many events */
+    struct run_outline_call *calls; /* private: the calls of all legs, sorted; NULL: not read yet */
+    size_t calls_n, calls_room;
 };
 
 /* The run file and the topology are borrowed. Until run_outline_free, what another process adds to
@@ -55,6 +57,11 @@ typedef void run_outline_take(void *context, const struct event *e);
 MUST_CHECK enum err run_outline_each(struct run_outline *s, const struct event_choice *choice,
                                      int64_t from_us, int64_t until_us, run_outline_take *take,
                                      void *context);
+
+/* Read which legs belong to which call, unless that was done. Errors as run_outline_each. */
+MUST_CHECK enum err run_outline_read_calls(struct run_outline *s);
+/* After that: add the ids of the legs that are in a call, or have left it. */
+void run_outline_legs_of(const struct run_outline *s, struct call_id call, struct sorted_keys *ids);
 
 /* A little more than the number of events in from_us..until_us. */
 size_t run_outline_events_most(const struct run_outline *s, int64_t from_us, int64_t until_us);

@@ -10,6 +10,7 @@ rehome_library(query
         raft_show.c
         raft_trace.c
         recorded_log.c recorded_run.c
+        run_player.c
         run_time.c
         story.c
         story_words.c
@@ -17,5 +18,6 @@ rehome_library(query
     USES breaking)
 
 rehome_test(event_text USES query)
+rehome_test(run_player USES query good_files)
 rehome_test(run_time USES query)
 rehome_test(story USES query)

@@ -22,11 +22,6 @@
 #define LATEST   "latest"
 #define TOPOLOGY "topology.yaml"
 
-#define BATCH_EVENTS 16384
-/* A real node logs the changes of one entry one after the other, so a moment may fall among them.
- * The rest follows within this time. */
-#define ENTRY_US 1000000
-
 static int no_such_run(const struct workdir *h, const char *word)
 {
     char folder[WORKDIR_PATH_MAX];
@@ -136,7 +131,7 @@ static int read_topology(struct recorded_run *p)
     return err == ERR_OK ? OUTCOME_DONE : OUTCOME_CONFIG;
 }
 
-static int outcome_of_reading(const struct recorded_run *p, enum err err)
+int recorded_run_outcome(const struct recorded_run *p, enum err err)
 {
     if (err != ERR_OK) {
         return outcome_error(outcome_of_file(err), NULL, "%s: %s", p->path, err_text(err));
@@ -146,7 +141,7 @@ static int outcome_of_reading(const struct recorded_run *p, enum err err)
 
 static int read_run(struct recorded_run *p)
 {
-    TRY(outcome_of_reading(p, run_outline_sketch(p->file, &p->topology, &p->sketch)));
+    TRY(recorded_run_outcome(p, run_outline_sketch(p->file, &p->topology, &p->sketch)));
     p->outline = &p->sketch->outline;
 
     const struct history *h = &p->outline->history;
@@ -158,6 +153,7 @@ static int read_run(struct recorded_run *p)
     p->last_us = h->end_us;
     p->end_us = outages_run_end_us(h);
     p->fault = history_fault(h);
+    replay_new(h, &p->outline->wall, &p->replay);
     return OUTCOME_DONE;
 }
 
@@ -197,7 +193,6 @@ void recorded_run_close(struct recorded_run **past)
     }
 
     replay_free(&p->replay);
-    load_free(&p->whole);
     run_outline_free(&p->sketch);
     runfile_free(&p->file);
     topology_deinit(&p->topology);
@@ -250,14 +245,14 @@ int recorded_run_moment(const struct recorded_run *p, const char *at_or_null, in
 int recorded_run_events(const struct recorded_run *p, const struct event_choice *choice,
                         int64_t from_us, int64_t until_us, run_outline_take *take, void *context)
 {
-    return outcome_of_reading(
+    return recorded_run_outcome(
         p, run_outline_each(p->sketch, choice, from_us, until_us, take, context));
 }
 
 int recorded_run_choose(const struct recorded_run *p, const struct event_choice *choice,
                         struct load *ret_load)
 {
-    return outcome_of_reading(p, load_chosen(p->sketch, choice, ret_load));
+    return recorded_run_outcome(p, load_chosen(p->sketch, choice, ret_load));
 }
 
 static void take_batch(void *replay, const struct history *batch)
@@ -265,34 +260,20 @@ static void take_batch(void *replay, const struct history *batch)
     replay_take(replay, batch);
 }
 
-static void foresee(void *replay, const struct event *e)
-{
-    replay_foresee(replay, e);
-}
-
 int recorded_run_replay(struct recorded_run *p, int64_t at_us, struct cluster_status *ret_status)
 {
-    static const enum event_kind changes[] = {EVENT_OWNER_CHANGED, EVENT_NONE};
-    replay_new(&p->outline->history, &p->outline->wall, &p->replay);
-
-    TRY(outcome_of_reading(p, load_batches(p->sketch, at_us, BATCH_EVENTS, take_batch, p->replay)));
-    TRY(recorded_run_events(p, &(struct event_choice){.kinds = changes}, at_us + 1,
-                            at_us + ENTRY_US, foresee, p->replay));
+    TRY(recorded_run_outcome(
+        p, load_batches(p->sketch, INT64_MIN, at_us, LOAD_BATCH_EVENTS, take_batch, p->replay)));
+    TRY(recorded_run_events(p, &(struct event_choice){.kinds = replay_foreseen_kinds}, at_us + 1,
+                            at_us + REPLAY_FORESEE_US, replay_foresee, p->replay));
 
     replay_show(p->replay, at_us, ret_status);
     return OUTCOME_DONE;
 }
 
-int recorded_run_load(struct recorded_run *p)
-{
-    TRY(outcome_of_reading(p, load_run(p->file, &p->topology, &p->whole)));
-    replay_new(&p->whole.history, &p->whole.wall, &p->replay);
-    return OUTCOME_DONE;
-}
-
 int recorded_run_ledger(const struct recorded_run *p, int64_t at_us, json_t **ret_ledger)
 {
-    return outcome_of_reading(
+    return recorded_run_outcome(
         p, judged_ledger(p->file, &p->topology, at_us, PIECE_PLAN_USUAL, ret_ledger));
 }
 

@@ -15,8 +15,7 @@ struct recorded_run {
     struct runfile *file;
     struct run_outline *sketch;
     const struct load *outline;        /* of the sketch: the outages and the wall clock */
-    struct load whole;                 /* empty until recorded_run_load */
-    struct replay *replay;             /* NULL until recorded_run_replay or recorded_run_load */
+    struct replay *replay;             /* at the start of the run, until it is moved */
     int64_t begin_us, end_us, last_us; /* end: see outages_run_end_us; last: end of the recording */
     const struct history_outage *fault; /* the first one; NULL: none */
 };
@@ -40,6 +39,8 @@ MUST_CHECK int recorded_run_moment(const struct recorded_run *past, const char *
 
 /* The following functions print their errors: OUTCOME_DATA, OUTCOME_IO. */
 
+/* The exit code for the result of reading the run file. */
+MUST_CHECK int recorded_run_outcome(const struct recorded_run *past, enum err err);
 /* Give `take` the chosen events of from_us..until_us. */
 MUST_CHECK int recorded_run_events(const struct recorded_run *past,
                                    const struct event_choice *choice, int64_t from_us,
@@ -50,8 +51,6 @@ MUST_CHECK int recorded_run_choose(const struct recorded_run *past,
 /* Replay the run until one moment, with only a batch of its events in memory. Call it once. */
 MUST_CHECK int recorded_run_replay(struct recorded_run *past, int64_t at_us,
                                    struct cluster_status *ret_status);
-/* Instead of that: load all of the run into `whole`, so that replay_to can go to any moment. */
-MUST_CHECK int recorded_run_load(struct recorded_run *past);
 /* The ledger at a moment (judged_ledger). */
 MUST_CHECK int recorded_run_ledger(const struct recorded_run *past, int64_t at_us,
                                    json_t **ret_ledger);

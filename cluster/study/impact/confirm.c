@@ -188,9 +188,9 @@ static void measure(struct confirm *c)
     outcome_need(recorded_run_open(
         json_text_bytes(json_object_get(verdict, "run"), c->run, sizeof c->run), &past));
 
-    outcome_need(recorded_run_load(past));
-    loss_cost_find(&past->whole.history, &live.play, &c->row->loss, &(struct baseline){0},
-                   &c->measured);
+    struct load whole;
+    outcome_need(recorded_run_outcome(past, load_run(past->file, &past->topology, &whole)));
+    loss_cost_find(&whole.history, &live.play, &c->row->loss, &(struct baseline){0}, &c->measured);
 
     /* Real processes cannot play the same calls twice, so the model's baseline stands in. */
     int64_t *of = c->measured.of;
@@ -198,6 +198,7 @@ static void measure(struct confirm *c)
     of[FIGURE_CALLS_DROPPED] -= anyway;
     of[FIGURE_CALLS_GO_ON] += anyway;
 
+    load_free(&whole);
     recorded_run_close(&past);
     json_decref(verdict);
 }

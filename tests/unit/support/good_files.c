@@ -237,3 +237,19 @@ void good_files_amend(const char *dir)
     run_sql(db, "UPDATE Termination_Call_Detail SET WrapupData = WrapupData || 'x'");
     sqlite3_close(db);
 }
+
+struct runfile *good_files_run(char ret_dir[GOOD_PATH])
+{
+    char path[GOOD_PATH + sizeof "/" RUNFILE_NAME];
+    struct runfile *file = NULL;
+    good_files_folder(ret_dir);
+    good_files_database(ret_dir);
+    good_files_write(ret_dir, 0, INT64_MAX);
+
+    snprintf(path, sizeof path, "%s/" RUNFILE_NAME, ret_dir);
+    const bool recorded = runfile_open(path, &good_topology, &file) == ERR_OK &&
+                          runfile_follow(file, ret_dir, NULL) == ERR_OK &&
+                          runfile_records(file, ret_dir) == ERR_OK;
+    ASSERT(recorded);
+    return file;
+}

@@ -2,6 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_GOOD_FILES_H
 #define TESTS_UNIT_SUPPORT_GOOD_FILES_H
 
+#include "cluster/judge/recording/runfile.h"
 #include "tests/unit/support/good_run.h"
 
 #define GOOD_PATH 512
@@ -18,5 +19,8 @@ void good_files_write(const char *dir, int64_t from_us, int64_t until_us);
 void good_files_database(const char *dir);
 /* Change every row in icm.db, which violates TCD-2. */
 void good_files_amend(const char *dir);
+
+/* Write all files into a new folder, and record them in a run file. */
+struct runfile *good_files_run(char ret_dir[GOOD_PATH]);
 
 #endif

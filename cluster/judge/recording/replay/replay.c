@@ -19,19 +19,13 @@ struct replay {
     struct replay_registry registry;
     /* The state at the current moment. */
     int64_t at_us;
-    size_t next; /* the index of the next event to apply */
+    size_t next; /* the index of the history's first event after it */
     struct site_state site;
     struct replay_legs legs;
     struct cluster_status cluster_status;
 };
 
-static void rewind_to_begin(struct replay *r)
-{
-    r->next = 0;
-    site_state_deinit(&r->site);
-    site_state_init(&r->site, r->topology);
-    replay_legs_clear(&r->legs);
-}
+const enum event_kind replay_foreseen_kinds[] = {EVENT_OWNER_CHANGED, EVENT_NONE};
 
 void replay_new(const struct history *history, const struct wall *wall, struct replay **ret_replay)
 {
@@ -40,14 +34,13 @@ void replay_new(const struct history *history, const struct wall *wall, struct r
     r->history = history;
     r->topology = history->topology;
     r->wall = wall;
-    r->at_us = INT64_MIN;
+    site_state_init(&r->site, r->topology);
     replay_legs_init(&r->legs, history);
     replay_registry_init(&r->registry, history->devices_n);
     for (size_t i = 0; i < history->events_n; i++) {
         replay_registry_take(&r->registry, &history->events[i]);
     }
 
-    rewind_to_begin(r);
     *ret_replay = r;
 }
 
@@ -288,19 +281,6 @@ static bool has_indexes(const struct site_state *site)
     return false;
 }
 
-void replay_to(struct replay *r, int64_t at_us, struct cluster_status *ret_status)
-{
-    const struct history *h = r->history;
-    if (at_us < r->at_us) {
-        rewind_to_begin(r);
-    }
-
-    for (; r->next < h->events_n && h->events[r->next].at.us <= at_us; r->next++) {
-        apply_event(r, &h->events[r->next]);
-    }
-    replay_show(r, at_us, ret_status);
-}
-
 void replay_take(struct replay *r, const struct history *batch)
 {
     r->legs.history = batch;
@@ -311,8 +291,9 @@ void replay_take(struct replay *r, const struct history *batch)
     r->legs.history = r->history;
 }
 
-void replay_foresee(struct replay *r, const struct event *e)
+void replay_foresee(void *replay, const struct event *e)
 {
+    struct replay *r = replay;
     replay_registry_take(&r->registry, e);
 }
 
@@ -346,6 +327,17 @@ void replay_show(struct replay *r, int64_t at_us, struct cluster_status *ret_sta
         free(agents);
     }
     *ret_status = r->cluster_status;
+}
+
+void replay_return(struct replay *r, const struct site_state *site, const struct replay_legs *legs)
+{
+    site_state_copy(&r->site, site);
+    replay_legs_copy(&r->legs, legs);
+}
+
+const struct replay_legs *replay_open_legs(const struct replay *r)
+{
+    return &r->legs;
 }
 
 const struct site_state *replay_site(const struct replay *r)

@@ -2,8 +2,7 @@
  * up, which node led, which node served which device, which calls were up, what the agents did.
  *
  * Pure: a prepared history in, a cluster status and its lists out; no clock, no cluster. It runs
- * forward from event to event and starts anew to go back, so moving forward costs only the events
- * in between.
+ * forward from event to event.
  *
  * The registry of a node is never guessed: every node applies the same log, so what one node traced
  * for an index holds for all, and a node knows everything up to the index that it has shown. */
@@ -14,20 +13,29 @@
 #include "cluster/judge/recording/cluster_status.h"
 #include "node/base/wall.h"
 
+/* A real node logs the changes of one entry one after the other, so a moment may fall among them.
+ * The rest follows within this time. */
+#define REPLAY_FORESEE_US 1000000
+
 struct replay;
+struct replay_legs;
 struct site_state;
 
 /* History and wall clock are borrowed. */
 void replay_new(const struct history *history, const struct wall *wall, struct replay **ret_replay);
 void replay_free(struct replay **replay);
 
-/* Go to a moment, and fill *ret_status, including its totals. */
-void replay_to(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
-/* The same in steps, for a history that is only a sketch (run_outline.h): take the events until the
- * moment in batches, foresee the changes of owners just after it, and show it. */
+/* To reach a moment, take the events until then in batches, foresee those of the following
+ * REPLAY_FORESEE_US that have these kinds, and show it. That fills *ret_status, including its
+ * totals. The history may be only a sketch (run_outline.h). */
+extern const enum event_kind replay_foreseen_kinds[];
 void replay_take(struct replay *replay, const struct history *batch);
-void replay_foresee(struct replay *replay, const struct event *e);
+void replay_foresee(void *replay, const struct event *e);
 void replay_show(struct replay *replay, int64_t at_us, struct cluster_status *ret_status);
+/* Return to a moment that was reached before, with copies of its site and its open legs. */
+void replay_return(struct replay *replay, const struct site_state *site,
+                   const struct replay_legs *legs);
+const struct replay_legs *replay_open_legs(const struct replay *replay);
 /* The state of the reducer at the moment that was shown last. */
 const struct site_state *replay_site(const struct replay *replay);
 /* The lists at that moment. Rows are the caller's, in the order of the live

@@ -20,11 +20,19 @@ void replay_legs_deinit(struct replay_legs *l)
     *l = (struct replay_legs){0};
 }
 
-void replay_legs_clear(struct replay_legs *l)
+void replay_legs_copy(struct replay_legs *to, const struct replay_legs *from)
 {
-    l->legs_n = 0;
-    l->routes_n = 0;
-    l->media = (struct replay_leg){0};
+    replay_legs_deinit(to);
+    *to = *from;
+    to->legs = memory_new(from->legs_cap + 1, sizeof *to->legs);
+    to->routes = memory_new(from->routes_cap + 1, sizeof *to->routes);
+
+    for (size_t i = 0; i < from->legs_n; i++) {
+        to->legs[i] = from->legs[i];
+    }
+    for (size_t i = 0; i < from->routes_n; i++) {
+        to->routes[i] = from->routes[i];
+    }
 }
 
 static struct replay_leg *find(struct replay_legs *l, struct device_id device, struct call_id call)

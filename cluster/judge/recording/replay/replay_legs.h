@@ -40,7 +40,8 @@ struct replay_legs {
 
 void replay_legs_init(struct replay_legs *l, const struct history *history);
 void replay_legs_deinit(struct replay_legs *l);
-void replay_legs_clear(struct replay_legs *l);
+/* `to` is initialized, or all zero. */
+void replay_legs_copy(struct replay_legs *to, const struct replay_legs *from);
 /* Any event, in order; those that are not about legs and routes are ignored. */
 void replay_legs_take(struct replay_legs *l, const struct event *e);
 /* Drop all legs that the process holds. */

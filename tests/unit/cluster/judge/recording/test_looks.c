@@ -50,19 +50,11 @@ static struct run_outline *sketch;
 
 static void open_run(const char *spoiler)
 {
-    char path[GOOD_PATH + 16];
     good_run_make();
     good_run_add_details();
     good_run_add_calls();
     good_run_finish();
-    good_files_folder(dir);
-    good_files_database(dir);
-    good_files_write(dir, 0, INT64_MAX);
-
-    snprintf(path, sizeof path, "%s/" RUNFILE_NAME, dir);
-    assert_int_equal(runfile_open(path, &good_topology, &file), ERR_OK);
-    assert_int_equal(runfile_follow(file, dir, NULL), ERR_OK);
-    assert_int_equal(runfile_records(file, dir), ERR_OK);
+    file = good_files_run(dir);
     assert_int_equal(sqlite3_exec(runfile_db(file), spoiler, NULL, NULL, NULL), SQLITE_OK);
 
     assert_int_equal(load_run(file, &good_topology, &whole), ERR_OK);
@@ -201,10 +193,13 @@ static void assert_same_state(int64_t at_us)
     static struct cluster_status expected, status;
     struct replay *of_whole = NULL, *of_batches = NULL;
     replay_new(&whole.history, &whole.wall, &of_whole);
-    replay_to(of_whole, at_us, &expected);
+    struct history until = whole.history;
+    until.events_n = history_from(&until, at_us + 1);
+    replay_take(of_whole, &until);
+    replay_show(of_whole, at_us, &expected);
 
     replay_new(&sketch->outline.history, &sketch->outline.wall, &of_batches);
-    assert_int_equal(load_batches(sketch, at_us, 7, take_batch, of_batches), ERR_OK);
+    assert_int_equal(load_batches(sketch, INT64_MIN, at_us, 7, take_batch, of_batches), ERR_OK);
     replay_show(of_batches, at_us, &status);
 
     assert_int_equal(status.wall_us, expected.wall_us);

@@ -49,14 +49,18 @@ static int tear_down(void **state)
 
 static void seek(int64_t at)
 {
+    static struct wall wall;
     if (replay == NULL) {
         good_run_finish();
-        static struct wall wall;
         (void)wall_note(&wall, 0, GOOD_WALL);
-        replay_new(&good, &wall, &replay);
     }
 
-    replay_to(replay, at, &cluster_status);
+    struct history until = good;
+    until.events_n = history_from(&good, at + 1);
+    replay_free(&replay);
+    replay_new(&good, &wall, &replay);
+    replay_take(replay, &until);
+    replay_show(replay, at, &cluster_status);
     assert_int_equal(replay_homes(replay, &cluster_status, &homes), ERR_OK);
 }
 
@@ -311,12 +315,6 @@ TEST_WITH(test_replay__a_call_goes_from_dialling_to_its_end, set_up, tear_down)
     seek(54500 * GOOD_MS);
     list_calls();
     assert_int_equal(n, 1);
-
-    /* Seek backward. */
-    seek(50005 * GOOD_MS);
-    list_calls();
-    assert_int_equal(n, 1);
-    assert_int_equal(calls[0].state, LEG_DIALING);
 }
 
 TEST_WITH(test_replay__a_caller_waits_in_the_queue, set_up, tear_down)
