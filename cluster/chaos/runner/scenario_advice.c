@@ -97,6 +97,7 @@ static const char *advise_on_timeout(const struct scenario_step_state *st,
     if (step->step == SCENARIO_QUIET && t->traffic.transfer_percent >= ENDLESS_TRANSFERS_PERCENT) {
         return "Agents pass calls on again and again, so lower the site's `transfer_percent`.";
     }
+
     if (awaits_loss) {
         return "If the site rightly bears these faults, break more before this step, or leave it "
                "out.";

@@ -17,7 +17,7 @@
 #define USUAL_GAP_MS      1000
 #define LONGEST_GAP_TIMES 10
 
-/* Virtual time is cheap, so a simulated run that has not begun waits this much longer for a call. */
+/* Virtual time is cheap, so a simulated `given` waits this much longer for a call. */
 #define FIRST_CALL_MS 120000
 
 /* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
