@@ -5,6 +5,7 @@
 #include "node/edge/sip/sip_preserved.h"
 #include "node/edge/sip/sip_probe.h"
 #include "node/process/node_op.h"
+#include "node/replica/replica_members.h"
 #include "node/role/callmanager/takeover.h"
 #include "node/role/ctimanager/reach.h"
 
@@ -194,6 +195,17 @@ static void follow_membership(struct node *n)
     }
 }
 
+/* A node that was removed and added again while it was away meets that removal as it catches up.
+ * It must not stop its services for it. */
+static bool has_new_membership(const struct node *n)
+{
+    const struct replica *r = member_replica(&n->member);
+    if (replica_state(r) == RAFT_STATE_UNAVAILABLE || n->spare == member_is_spare(&n->member)) {
+        return false;
+    }
+    return n->spare || !replica_members_may_be_past(r);
+}
+
 /* ---- Callbacks of the Raft member ---- */
 
 static void on_result(void *context, struct instant now, uint64_t tag,
@@ -317,8 +329,7 @@ static void defer_fallbacks(struct node *n)
 void node_poll(struct node *n, struct instant now)
 {
     n->now = now;
-    if (replica_state(member_replica(&n->member)) != RAFT_STATE_UNAVAILABLE &&
-        n->spare != member_is_spare(&n->member)) {
+    if (has_new_membership(n)) {
         follow_membership(n);
     }
 

@@ -273,6 +273,11 @@ static void announce(struct member *m, struct instant now, enum service service)
         return;
     }
 
+    /* The other nodes would send devices to a service that cannot serve until it has the log. */
+    if (s->up && (!proc_id_some(replica_leader(&m->replica)) || replica_trails(&m->replica))) {
+        return;
+    }
+
     const struct msg_command c = {.kind = s->up ? COMMAND_SERVICE_UP : COMMAND_SERVICE_DOWN,
                                   .node = m->config.self,
                                   .service = service,

@@ -556,6 +556,11 @@ uint64_t replica_last(const struct replica *r)
     return raft_last_index(raft_at(r));
 }
 
+bool replica_trails(const struct replica *r)
+{
+    return replica_last(r) < r->leader_commit;
+}
+
 uint64_t replica_snapshot(const struct replica *r)
 {
     return r->raft.trail.snapshot.index;

@@ -136,6 +136,7 @@ struct replica {
     struct replica_ballot asked[PROCS_MAX], answered[PROCS_MAX];
     struct members members; /* as last traced */
     uint64_t dismissed;     /* index of the entry that removed this node, per a leader; 0: none */
+    uint64_t leader_commit; /* the commit index in a leader's latest AppendEntries */
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     struct replica_rejoin rejoin;
     struct replica_patience patience;
@@ -258,6 +259,8 @@ enum raft_role replica_state(const struct replica *r);
 uint64_t replica_applied(const struct replica *r);
 uint64_t replica_committed(const struct replica *r);
 uint64_t replica_last(const struct replica *r);
+/* Whether the log lacks entries that a leader has reported as committed. */
+bool replica_trails(const struct replica *r);
 /* Index of the last entry that is on this node's disk. */
 uint64_t replica_stored(const struct replica *r);
 /* Index that the last snapshot covers, taken here or installed; 0: none. One that is just being

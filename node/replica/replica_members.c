@@ -62,6 +62,11 @@ enum membership replica_members_own(const struct replica *r)
     return membership_of(server_of(r, r->raft.id));
 }
 
+bool replica_members_may_be_past(const struct replica *r)
+{
+    return r->dismissed == 0 && replica_trails(r);
+}
+
 bool replica_members_stays_out(const struct replica *r)
 {
     return r->rejoin.abstains || replica_members_own(r) == MEMBERSHIP_SPARE;
@@ -117,11 +122,13 @@ void replica_members_notice(struct replica *r)
 {
     commit_covered_change(r);
 
-    const struct members now = replica_members(r);
-    if (r->leader_heard > r->dismissed_at + r->raft.election_timeout) {
-        r->dismissed = 0; /* DISMISSED has stopped and a leader sends entries: trust the log */
+    /* DISMISSED has stopped and a leader sends entries, so trust the log once it is complete. Until
+     * then it may still name this node as the member that it was before its removal. */
+    if (r->leader_heard > r->dismissed_at + r->raft.election_timeout && !replica_trails(r)) {
+        r->dismissed = 0;
     }
 
+    const struct members now = replica_members(r);
     if (!members_eq(now, r->members)) {
         r->members = now;
         world_trace(r->config.world, &(struct event){.kind = EVENT_RAFT_MEMBERS,

@@ -15,6 +15,9 @@ struct members replica_members(const struct replica *r);
 uint64_t replica_members_committed(const struct replica *r);
 /* This node's membership, from its log or a leader's later message. */
 enum membership replica_members_own(const struct replica *r);
+/* Whether that may be a past membership: the log lacks committed entries, and no leader has
+ * dismissed this node. */
+bool replica_members_may_be_past(const struct replica *r);
 /* Whether it takes no part in elections: it abstains (replica_rejoin.h), or is a spare. */
 bool replica_members_stays_out(const struct replica *r);
 /* A leader says that the committed entry `index` leaves this node out. The claim is ignored while

@@ -285,6 +285,7 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
     }
 
     if (message->type == RAFT_APPEND_ENTRIES && !is_stale(r, message)) {
+        r->leader_commit = message->append_entries.leader_commit;
         skip_compacted(r, &message->append_entries);
         keep_commit(r, &message->append_entries);
     }
