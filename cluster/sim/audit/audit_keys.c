@@ -38,6 +38,10 @@ static bool may_join(struct callmanager *cm, const struct call *call, const stru
 static bool fits_state(struct callmanager *cm, const struct call *call, const struct party *p,
                        enum key key)
 {
+    if (call->caller_left) {
+        return key == KEY_HANGUP;
+    }
+
     switch ((int)key) {
     case KEY_HANGUP:
         return true;
@@ -251,8 +255,10 @@ static bool has_effect(struct callmanager *cm, const struct audit_before *b)
 
     switch ((int)b->key) {
     case KEY_HANGUP:
-        return p == NULL &&
-               (call != NULL) == (goes_on || audit_routes_returns(cm, &b->call, &b->party));
+        if (p != NULL) {
+            return call->caller_left && call->routing;
+        }
+        return (call != NULL) == (goes_on || audit_routes_returns(cm, &b->call, &b->party));
     case KEY_ANSWER:
     case KEY_RETRIEVE:
         return state == LEG_CONNECTED || state == LEG_HELD;
@@ -404,7 +410,9 @@ void audit_keys_handled(struct audit *a, struct callmanager *cm, const struct au
         }
     } else if (msg->kind == MSG_STATION_KEY && b->accepted) {
         const struct party *p = party_find(cm, msg->station_key.call, msg->station_key.device);
-        audit_rule_always(c, b->key != KEY_HANGUP || p == NULL || p->hung_up,
+        const struct call *call = call_find(cm, msg->station_key.call);
+        const bool is_deferred = call != NULL && call->caller_left;
+        audit_rule_always(c, b->key != KEY_HANGUP || p == NULL || p->hung_up || is_deferred,
                           "a leg outlives its hang-up");
         check_log(a, cm, MSG_STATION_KEY_RESULT);
         audit_calls_check(a, cm, b->party.call);

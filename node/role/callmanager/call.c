@@ -89,7 +89,8 @@ void call_free(struct callmanager *cm, struct call *call)
 
 void call_arm(struct callmanager *cm, struct call *call, struct duration limit)
 {
-    call->deadline = instant_add(cm->now, limit);
+    /* Whatever such a call would wait for next, it has its answer and ends now. */
+    call->deadline = call->caller_left ? cm->now : instant_add(cm->now, limit);
     cm->calls_at = instant_min(cm->calls_at, call->deadline);
 }
 
@@ -122,6 +123,12 @@ void call_end_all(struct callmanager *cm, struct call *call, enum reason reason)
         call_end(cm, call, party_at(cm, call->parties[0]), reason, no_call);
     }
     call_free(cm, call);
+}
+
+void call_abandon(struct callmanager *cm, struct call *call)
+{
+    call_end(cm, call, call_party_at(cm, call, 0), REASON_HUNG_UP, no_call);
+    call_end_all(cm, call, REASON_ABANDONED);
 }
 
 enum leg call_state_of(struct callmanager *cm, const struct call *call, const struct party *p,
@@ -330,16 +337,15 @@ static enum reason key_release_setup(struct callmanager *cm, struct call *call, 
                                      const char *number)
 {
     (void)number;
-    bool caller = call->parties[0] == party_index(cm, p);
-    if (!caller && route_return(cm, call, p->device, REASON_HUNG_UP)) {
-        return REASON_NONE;
-    }
-    if (!caller) {
+    if (call->parties[0] == party_index(cm, p)) {
+        if (!route_defers_hang_up(cm, call)) {
+            call_abandon(cm, call);
+        }
+    } else if (!route_return(cm, call, p->device, REASON_HUNG_UP)) {
         route_report_failure(cm, call, REASON_HUNG_UP);
+        call_end(cm, call, p, REASON_HUNG_UP, no_call);
+        call_end_all(cm, call, REASON_HUNG_UP);
     }
-
-    call_end(cm, call, p, REASON_HUNG_UP, no_call);
-    call_end_all(cm, call, caller ? REASON_ABANDONED : REASON_HUNG_UP);
     return REASON_NONE;
 }
 
@@ -402,7 +408,7 @@ enum reason call_key(struct callmanager *cm, struct call *call, struct party *p,
     enum reason reason;
     if (p->preserved && key != KEY_HANGUP) {
         reason = REASON_PRESERVED;
-    } else if (actions[p->state][key] == NULL) {
+    } else if (actions[p->state][key] == NULL || (call->caller_left && key != KEY_HANGUP)) {
         reason = REASON_BAD_STATE;
     } else {
         reason = actions[p->state][key](cm, call, p, number);

@@ -37,6 +37,7 @@ struct call {
     bool routing;                 /* a ROUTE is pending: the target does not ring yet (route.h) */
     struct proc_id route_origin;  /* the node whose CTI Manager awaits the result, or none */
     uint64_t route_id;            /* the id of that CTI Manager's request */
+    bool caller_left;             /* its hang-up waits for that result (route_defers_hang_up) */
     bool recovers;                /* the recovery number has been tried; it is tried only once */
 
     uint32_t lost;              /* parties whose CallManager is gone; their media may still flow */
@@ -81,6 +82,8 @@ void call_remove(struct callmanager *cm, struct call *call, struct party *p);
 void call_end(struct callmanager *cm, struct call *call, struct party *p, enum reason reason,
               struct call_id consult);
 void call_end_all(struct callmanager *cm, struct call *call, enum reason reason);
+/* The caller has hung up before the answer: end all legs, and free the call. */
+void call_abandon(struct callmanager *cm, struct call *call);
 /* The state of an established party once the device `freed` (if any) stops holding: HOLDING while
  * the party itself holds, HELD if all the others do, otherwise CONNECTED. */
 enum leg call_state_of(struct callmanager *cm, const struct call *call, const struct party *p,

@@ -447,7 +447,7 @@ bool route_return(struct callmanager *cm, struct call *call, struct device_id ph
     return true;
 }
 
-/* ---- Timeouts ---- */
+/* ---- Callers who hang up during an offer ---- */
 
 static struct party *offered_party(struct callmanager *cm, const struct call *call)
 {
@@ -459,6 +459,29 @@ static struct party *offered_party(struct callmanager *cm, const struct call *ca
     }
     return NULL;
 }
+
+bool route_defers_hang_up(struct callmanager *cm, struct call *call)
+{
+    const struct party *point = route_point_of(cm, call);
+    const struct party *target = offered_party(cm, call);
+    if (point == NULL || target == NULL) {
+        return false;
+    }
+
+    /* An agent who ends a consultation must be able to retrieve the held call at once. */
+    struct device_info info;
+    struct agent_info agent;
+    if (call_id_some(call->consult_of) ||
+        !topology_device_place(cm->topology, point->device, &info) ||
+        !topology_agent_by_device(cm->topology, target->device, &agent)) {
+        return false;
+    }
+
+    call->caller_left = agent.pair != cm->topology->dialled[info.index].pair;
+    return call->caller_left;
+}
+
+/* ---- Timeouts ---- */
 
 /* No ROUTE came in time: send the call to the recovery number, at most once, or else fail it. */
 static void route_timed_out(struct callmanager *cm, struct call *call)
@@ -473,6 +496,11 @@ static void route_timed_out(struct callmanager *cm, struct call *call)
 
 void route_expire(struct callmanager *cm, struct call *call)
 {
+    if (call->caller_left) {
+        call_abandon(cm, call);
+        return;
+    }
+
     const struct party *caller = party_at(cm, call->parties[0]);
     bool queued = caller->state == LEG_QUEUED;
     if (call->again[0] != '\0' && queued && !call->routing) {

@@ -44,6 +44,10 @@ void route_refused(struct callmanager *cm, struct call *call, const char *number
  * Otherwise this returns false, and nothing has changed. */
 bool route_return(struct callmanager *cm, struct call *call, struct device_id phone,
                   enum reason reason);
+/* The caller hangs up. Returns true if the call must last until an offer is answered, because the
+ * offer went to an agent of another PG pair. The route point's pair does not monitor that phone, so
+ * only the end of its own leg tells it whether the other pair writes the record. */
+bool route_defers_hang_up(struct callmanager *cm, struct call *call);
 /* Answer a pending ROUTE with NO_CALL, because the call is ending. */
 void route_forget(struct callmanager *cm, struct call *call);
 /* Handle the timeout of a call that is not established. The call may be freed. */
