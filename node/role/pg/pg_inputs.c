@@ -121,11 +121,18 @@ bool pg_inputs_has_begun(const struct pg *pg)
 
 void pg_inputs_answer_peer(struct pg *pg)
 {
-    if (pg->peer_asked && pg_inputs_has_begun(pg)) {
-        opc_state_export(&pg->opc, pg, send_to_peer);
-        pg->peer_asked = false;
-        pg->peer_synced = true;
+    if (!pg->peer_asked || !pg_inputs_has_begun(pg)) {
+        return;
     }
+
+    /* The peer sets its clock by the time of the state, and the last input may be long ago. */
+    if (!pg->duplex.unsure) {
+        pg->opc.at_us = max(pg->opc.at_us, pg->now.us + pg->clock_us);
+    }
+
+    opc_state_export(&pg->opc, pg, send_to_peer);
+    pg->peer_asked = false;
+    pg->peer_synced = true;
 }
 
 void pg_inputs_forget_peer(struct pg *pg)
