@@ -114,10 +114,34 @@ const char *members_problem(const struct topology *t, struct members m)
     return NULL;
 }
 
+/* Whether `node` has the last CTI Manager that can serve some PG pair. One serves only beside a
+ * CallManager. */
+static bool has_last_ctimanager(const struct topology *t, struct members m, struct proc_id node)
+{
+    uint64_t serving = 0;
+    PROC_SET_EACH (member, m.voters | m.standbys) {
+        const struct topology_proc *p = topology_proc_of(t, member);
+        if (p != NULL && p->callmanager) {
+            serving |= proc_set_of(member);
+        }
+    }
+
+    for (const struct topology_proc *p = t->procs; p < t->procs + t->procs_n; p++) {
+        if (p->kind == PROC_PG && (ctimanagers_of(t, p->pair) & serving) == proc_set_of(node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 const char *members_change_problem(const struct topology *t, struct members m, struct proc_id node,
                                    enum membership as)
 {
     const struct members after = members_with(m, node, as);
+    if (as == MEMBERSHIP_SPARE && service_problem(t, after) == NULL &&
+        has_last_ctimanager(t, m, node)) {
+        return "a PG would be left without a CTI Manager beside a CallManager";
+    }
     if (members_count(after.voters) < members_count(m.voters)) {
         return members_problem(t, after);
     }

@@ -103,8 +103,7 @@ static bool can_leave(const struct scenario_step_state *st, struct proc_id node)
 {
     const struct topology *t = &st->cluster->topology;
     return !cluster_status_spare(st->cluster_status, t, node) &&
-           members_problem(t, members_with(st->cluster_status->members, node, MEMBERSHIP_SPARE)) ==
-               NULL;
+           members_change_problem(t, st->cluster_status->members, node, MEMBERSHIP_SPARE) == NULL;
 }
 
 static struct hindrance hindrance_of(const struct scenario_step_state *st,
