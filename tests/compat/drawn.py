@@ -1,4 +1,4 @@
-"""Compares two builds on a drawn file, and shrinks a file on which they differ."""
+"""Compares two builds on a drawn file, and shrinks a file on which they differ, or on which this build fails a check."""
 from collections import Counter
 from dataclasses import dataclass, replace
 from math import comb
@@ -17,8 +17,6 @@ STAGES = (3, 12, 48)
 BY_CHANCE = 0.003
 NEARLY_ALWAYS = 0.9
 
-# A check has no tight limit, so it must not fail at all. It differs if it fails so often here, and the release passes the last stage whole.
-CHECK_FAILURES = 3
 SHRINK_SEEDS = 4
 SHRINK_TRIES = 80
 
@@ -56,22 +54,30 @@ class Comparison:
         return len(failures(self.here)) > len(failures(self.there))
 
     @property
-    def fails_a_new_check(self) -> bool:
-        checks = Counter(play.cause for play in self.here if play.code == 1 and not play.cause.startswith("STEP"))
-        return len(self.there) == STAGES[-1] and not failures(self.there) and max(checks.values(), default=0) >= CHECK_FAILURES
+    def failed_check(self) -> Play | None:
+        """A check has no tight limit, so it must not fail at all, whatever the release does. Either it or the cluster has a bug."""
+        return next((play for play in self.here if play.fails_a_check), None)
 
     @property
     def differs(self) -> bool:
-        if self.is_broken or self.fails_a_new_check:
+        if self.is_broken or self.failed_check:
             return True
         return self.is_worse and chance_of(len(failures(self.here)), len(failures(self.there)), len(self.here)) < BY_CHANCE
 
     @property
     def example(self) -> Play:
-        """A failure with the cause that this build has most in excess of the release."""
+        """A failed check, or else a failure with the cause that this build has most in excess of the release."""
+        if self.failed_check:
+            return self.failed_check
+
         causes = Counter(play.cause for play in failures(self.here))
         causes.subtract(play.cause for play in failures(self.there))
         return max(failures(self.here), key=lambda play: causes[play.cause])
+
+    @property
+    def seed(self) -> int:
+        """That of the example."""
+        return self.here.index(self.example) + 1
 
     def __str__(self) -> str:
         passed_here, passed_there = (len(plays) - len(failures(plays)) for plays in (self.here, self.there))
@@ -94,7 +100,7 @@ class Drawn:
 
     def ending(self, found: Comparison) -> str:
         """What this build tells a user about the difference."""
-        return self.simulate(self.program, found.here.index(found.example) + 1).said
+        return self.simulate(self.program, found.seed).said
 
     def compare(self) -> Comparison:
         """If this build passes the first stage, the release plays only one seed, which shows whether the file was worth drawing."""
@@ -112,14 +118,14 @@ class Drawn:
     def shrunk(self, found: Comparison) -> tuple["Drawn", Comparison]:
         """Leaves out steps and fields while the cause stays. If chance has misled it, the file stays whole."""
         parts = parts_of(self.files)
-        seeds = range(1, SHRINK_SEEDS + 1)
+        seeds = [found.seed] if found.failed_check else list(range(1, SHRINK_SEEDS + 1))
 
         def with_only(kept: list[Place]) -> Drawn:
             return replace(self, files=without(self.files, {*parts} - {*kept}))
 
         def still_differs(kept: list[Place]) -> bool:
             smaller = with_only(kept)
-            if not all(smaller.play(self.release.program, seed).code == 0 for seed in seeds):
+            if not found.failed_check and not all(smaller.play(self.release.program, seed).code == 0 for seed in seeds):
                 return False
             return any(play.code != 0 and play.cause == found.example.cause for play in (smaller.play(self.program, seed) for seed in seeds))
 

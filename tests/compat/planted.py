@@ -52,6 +52,16 @@ class Files(unittest.TestCase):
     def test_a_check_that_fails_now_and_then_differs(self):
         self.assertTrue(self.drawn(fails("CALL-4", "[ $((seed % 16)) = 2 ]")).compare().differs)
 
+    def test_a_check_that_the_release_fails_too_is_found_and_shrunk(self):
+        fails_check = fails("TCD-1", "[ $seed = 2 ] && grep -q lookups mine.yaml")
+        drawn = self.drawn(fails_check, there=fails_check)
+        found = drawn.compare()
+        self.assertTrue(found.differs)
+
+        smallest, again = drawn.shrunk(found)
+        self.assertEqual(yaml_of(smallest.files["mine.yaml"]), "name: mine\nlookups: 5\n")
+        self.assertEqual(again.example.cause, "TCD-1")
+
     def test_a_tight_limit_that_both_builds_miss_is_no_difference(self):
         drawn = self.drawn(fails("STEP: home", "[ $((seed % 8)) = 1 ]"), there=fails("STEP: home", "[ $((seed % 16)) = 0 ]"))
         self.assertFalse(drawn.compare().differs)

@@ -22,6 +22,10 @@ class Play:
         found = re.search(r"^seed \d+: (STEP: \w+|[\w-]+):", self.said, re.M)
         return found[1] if found else f"exit {self.code}"
 
+    @property
+    def fails_a_check(self) -> bool:
+        return self.code == 1 and not self.cause.startswith("STEP")
+
 
 def run(program: Path, release: Release, files: dict[str, str], *words: str) -> Play:
     """Runs a command whose last argument is mine.yaml, one of `files`. The names of topologies mean those of the release."""

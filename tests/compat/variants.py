@@ -2,8 +2,9 @@
 """Simulates scenario files in this build and in the last release. What passes there must pass here.
 
 The files are those that the release supplied, each also with one optional field added, or with --drawn such as users write. A supplied file
-that was not changed must keep its exit code. A drawn file that differs is shrunk, and printed as a script. The only exemptions are in
-corrected.txt. The release is built from the clone's history, once, in ~/.cache/rehome."""
+that was not changed must keep its exit code. A drawn file must fail no check, even if it does there. One that does, or that differs, is shrunk,
+and printed as a script. The only exemptions are in corrected.txt.
+The release is built from the clone's history, once, in ~/.cache/rehome."""
 import argparse
 import os
 import random
