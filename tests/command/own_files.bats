@@ -127,3 +127,49 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
         "$REHOME" sweep ./mine.yaml --vary "$setting" --jobs 1 --quiet --json | jq_true '[.rows[].figures.snapshots_installed.mean] == [1, 0]'
     done
 }
+
+# stops_after_last_heal: how often sub2 stopped a service as a spare after the last heal of the run in ./run.
+stops_after_last_heal() {
+    sqlite3 run/run.db "SELECT count(*) FROM event WHERE process = 'sub2' AND kind = 'service_stop' AND reason = 'not_member'
+                        AND at_us > (SELECT max(at_us) FROM event WHERE kind = 'heal')"
+}
+
+# bats test_tags=computes
+@test "own files: a node that is added again does not obey its old removal while it catches up" {
+    local slow=('topology: small' 'link_latency: 30ms' 'raft_batch: 1' 'writes: 2' 'reads: 0')
+
+    file "${slow[@]}" 'faults: [{at: 8s, for: 18s, fault: replace, target: sub2}]'
+    run -0 play --quiet --report run
+    [ "$(stops_after_last_heal)" = 0 ]
+
+    # It is cut off meanwhile, so that only the log tells it of the removal.
+    rm -r run
+    file "${slow[@]}" 'exact: true' 'faults:' '  - {at: 0s, for: 16s, fault: partition, sides: sub2 / rest}' \
+        '  - {at: 2s, for: 6s, fault: remove, target: sub2}'
+    run -0 play --quiet --report run
+    [ "$(stops_after_last_heal)" = 0 ]
+}
+
+# bats test_tags=computes
+@test "own files: the last CTI Manager that can serve a PG is not removed" {
+    sed '/name: pub/s/callmanager, //; s/ctimanager: sub2/ctimanager: pub/' "$SMALL" >site.yaml
+    file 'topology: site.yaml' 'given: [{step: look_on, within: 5s, text: start}]' 'when: [{step: remove, target: sub1}]' \
+        'finally: [{step: look_on, within: 15s, text: the bound passes}]'
+    run -3 play
+    [[ "$output" == *"without a CTI Manager beside a CallManager"* ]]
+}
+
+# bats test_tags=computes
+@test "own files: elections that a small spread keeps undecided ask for no bug report" {
+    cp "$(dirname "$SMALL")/../../tests/sim/regress/sites/queue-without-quorum.yaml" site.yaml
+    echo 'raft: {election_spread: 1ms, fast_failover: false}' >>site.yaml
+    file 'topology: site.yaml' 'link_latency: 70ms' 'given: [{step: look_on, within: 1s, text: start}]' 'lose_quorum: true' \
+        'faults: [{at: 0s, for: 2s, fault: crash, target: "all:nodes"}]' 'finally: [{step: look_on, within: 1s, text: end}]'
+
+    # About one seed in ten still elects a leader in time.
+    for seed in 1 2 3 4 5; do
+        run play --seed "$seed" --json --quiet
+        [ "$status" = 0 ] || break
+    done
+    jq_true '.ending.reasons[] | select(.check == "LIVE-1") | .advice | test("split the votes.*raft.election_spread")' <<<"$output"
+}

@@ -10,6 +10,7 @@
 #include "cluster/judge/recording/time_jumps.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
+#include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
@@ -18,6 +19,8 @@
 
 /* A name goes into a command only if a shell takes it as it is. */
 #define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
+
+#define SPLIT_TERMS 10 /* without a leader; with the usual timers, even three are rare */
 
 #define EVERY_PROC UINT64_MAX
 #define QUOTES_MAX 3
@@ -342,6 +345,24 @@ static bool lost_with_most_disks(const struct telling *t)
     return of_the_log && members_majority(members_first(t->h->topology), outages_wiped(t->h));
 }
 
+/* Whether elections failed in term after term, and the site has shortened the random part of their
+ * timeout. Raft then promises no leader. */
+static bool has_split_votes(const struct telling *t)
+{
+    const struct history *h = t->h;
+    int64_t led = 0;
+    int64_t term = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_RAFT_STATE && e->at.us <= t->r->example.at_us) {
+            term = max(term, event_raft_state_term(e));
+            led = event_raft_state_state(e) == RAFT_STATE_LEADER ? term : led;
+        }
+    }
+
+    const struct topology_timers *timers = &h->topology->timers;
+    return term - led >= SPLIT_TERMS && timers->raft_spread.us < timers->raft_election.us;
+}
+
 static void tell_violation(struct telling *t)
 {
     if (is(t, "TCD-1") && t->j->wrong.n > 0) {
@@ -360,6 +381,9 @@ static void tell_violation(struct telling *t)
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) &&
                site_faults_any_harms(&t->j->figures.effects.state)) {
         t->advice = UNDO_FAULTS;
+    } else if (is(t, "LIVE-1") && has_split_votes(t)) {
+        t->advice = "The candidates split the votes in term after term. Raise "
+                    "`raft.election_spread` well above the latency between the nodes.";
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
                     "promises nothing. Otherwise, unless you changed the code, keep the run and "

@@ -110,6 +110,8 @@ static bool is_unrest(const struct history *h, const struct event *e)
     case EVENT_OWNER_CHANGED:
     case EVENT_CLAIMED:
         return is_route_point(h, e->device);
+    case EVENT_DEVICE_LOST:
+        return e->reason == REASON_ORDERED; /* the step `register`; its node may still ring it */
     case EVENT_LOOP_LATE:
         return event_loop_late_late(e) > TOLERANCE_TRANSIT_US;
     case EVENT_LEASE_GOT:

@@ -12,6 +12,7 @@
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/timeouts.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -563,8 +564,23 @@ static bool was_taken(const struct history *h, struct device_id device, uint32_t
     return owned != NULL && owned->taken > epoch;
 }
 
+/* Whether the fleet was silent, in from..until, for so long that a node could drop its devices.
+ * Such a device registers with whichever member of its group answers first. */
+static bool was_given_up(const struct history *h, struct proc_id fleet, int64_t from, int64_t until)
+{
+    const struct topology_timers *t = &h->topology->timers;
+    const int64_t patience_us = timeouts_phone_expiry_us(t) - t->phone_keepalive.us;
+    const uint64_t procs = proc_set_of(fleet);
+
+    const struct history_outage *o = disturbance_first(h, procs, DISTURBANCE_SILENT, from, until);
+    while (o != NULL && min(o->until, until) - o->from < patience_us) {
+        o = disturbance_next(h, procs, DISTURBANCE_SILENT, o->from + 1, until);
+    }
+    return o != NULL;
+}
+
 /* Whether a device had a reason to leave `node`: the node was down, hard to reach from its fleet,
- * or without a lease when the device lost it, or shortly before. */
+ * or without a lease when the device lost it, or shortly before; or it had dropped the device. */
 static bool had_reason(const struct history *h, struct proc_id fleet, struct proc_id node,
                        int64_t left, int64_t moved)
 {
@@ -572,7 +588,7 @@ static bool had_reason(const struct history *h, struct proc_id fleet, struct pro
     const uint32_t down = DISTURBANCE_CALLMANAGER_DEAD | DISTURBANCE_SILENT;
     return disturbance_in(h, proc_set_of(node), down, from, moved) ||
            connectivity_hindered(h, node, fleet, from, moved) ||
-           history_lacked_lease(h, node, from, moved);
+           history_lacked_lease(h, node, from, moved) || was_given_up(h, fleet, from, moved);
 }
 
 /* Whether a fallback came too early: the home CallManager had not been up for fallback_watch. Only

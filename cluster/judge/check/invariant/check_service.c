@@ -13,6 +13,37 @@
 
 #include <stdlib.h>
 
+/* Whether the node has taken a call or a registration since it got its lease. One that returns has
+ * a lease at once, but serves only when it has caught up with the log. */
+static bool has_served(const struct history *h, const struct event *refusal)
+{
+    const size_t place = (size_t)(refusal - h->events);
+    const struct event *leased = history_last(h, EVENT_LEASE_GOT, refusal->proc, place);
+    const struct event *taken = history_last(h, EVENT_KEY_TAKEN, refusal->proc, place);
+    const struct event *acked = history_last(h, EVENT_REGISTER_ACKED, refusal->proc, place);
+    return leased == NULL || (taken != NULL && taken > leased) || (acked != NULL && acked > leased);
+}
+
+/* Whether a node that did not serve yet refused a trunk, and another node took the call. A trunk
+ * does not register, so it learns only in this way which members of its group serve. */
+static bool went_to_next_node(const struct history *h, const struct event *refusal)
+{
+    struct device_info info;
+    if (refusal->reason != REASON_NO_QUORUM ||
+        !topology_device_place(h->topology, refusal->device, &info) || !info.trunk ||
+        has_served(h, refusal)) {
+        return false;
+    }
+
+    const int64_t at = refusal->at.us;
+    EVENTS_EACH (e, service_events_of(h, refusal->device, at, at + TOLERANCE_KEY_US)) {
+        if (dial_begins(h, e) && !proc_id_eq(e->peer, refusal->proc)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A phone may have begun to ring just as it dialled, and a gateway that goes home takes no call. */
 static void judge_refusal(struct service_judge *s, const struct event *e)
 {
@@ -20,7 +51,9 @@ static void judge_refusal(struct service_judge *s, const struct event *e)
     const bool may_be_busy =
         e->device.v > h->topology->phones_n ||
         history_had_leg(h, e->device, e->at.us - TOLERANCE_KEY_US, e->at.us + TOLERANCE_KEY_US);
-    if (e->reason != REASON_FULL && (e->reason != REASON_BUSY || !may_be_busy)) {
+    if (went_to_next_node(h, e)) {
+        (void)service_skip(s, EXCUSE_RECOVERING);
+    } else if (e->reason != REASON_FULL && (e->reason != REASON_BUSY || !may_be_busy)) {
         service_fail(s, SERVICE_CALLS, e, "a call should begin, but was refused (%s)",
                      reason_text(e->reason));
     } else {

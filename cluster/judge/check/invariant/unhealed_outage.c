@@ -76,41 +76,35 @@ static struct users count_devices(const struct expected_service *p)
 
 /* -- Callers and agents. A PG pair is out if it serves none of them. -- */
 
-static bool is_logout(const struct event *state)
-{
-    return event_agent_state_state(state) == AGENT_STATE_LOGGED_OFF;
-}
-
-/* Whether the agent has been logged in at some time since the first fault. */
-static bool has_worked(const struct expected_service *p, const struct topology_agent *agent)
-{
-    const struct event *state = actual_service_agent_state(p, agent);
-    const struct history_outage *fault = history_fault(p->h);
-    return state != NULL && (!is_logout(state) || (fault != NULL && state->at.us >= fault->from));
-}
-
-/* Whether the agent would be at work, but for the faults. */
+/* Whether the agent would be at work, but for the faults: it is logged in, or has lost its phone
+ * since the first of them. */
 static bool is_on_duty(const struct expected_service *p, const struct topology_agent *agent)
 {
     const struct event *state = actual_service_agent_state(p, agent);
-    return has_worked(p, agent) &&
-           (!is_logout(state) || event_agent_state_code(state) == LOGOUT_PHONE_LOST);
+    if (state == NULL || event_agent_state_state(state) != AGENT_STATE_LOGGED_OFF) {
+        return state != NULL;
+    }
+
+    const struct history_outage *fault = history_fault(p->h);
+    return event_agent_state_code(state) == LOGOUT_PHONE_LOST && fault != NULL &&
+           state->at.us >= fault->from;
 }
 
-/* Whether an agent who takes the number's calls has worked; if none, no fault took its service. A
+/* Whether an agent who takes the number's calls is on duty; if none, no fault took its service. A
  * skill group without agents counts as served by any agent. */
-static bool had_agents(const struct expected_service *p, const struct topology_dialled *number)
+static bool has_agents_on_duty(const struct expected_service *p,
+                               const struct topology_dialled *number)
 {
     const struct topology *t = p->h->topology;
     bool staffed = false;
     bool others = false;
 
     for (const struct topology_agent *agent = t->agents; agent < t->agents + t->agents_n; agent++) {
-        if (agent->skill == number->skill && has_worked(p, agent)) {
+        if (agent->skill == number->skill && is_on_duty(p, agent)) {
             return true;
         }
         staffed = staffed || agent->skill == number->skill;
-        others = others || has_worked(p, agent);
+        others = others || is_on_duty(p, agent);
     }
     return !staffed && others;
 }
@@ -186,7 +180,8 @@ static struct users count_numbers(const struct expected_service *p, uint32_t pai
         if (actual_service_of_number(p, i)) {
             return (struct users){.served = 1};
         }
-        all.stranded += is_number_blocked(p, &t->dialled[i]) && had_agents(p, &t->dialled[i]);
+        all.stranded +=
+            is_number_blocked(p, &t->dialled[i]) && has_agents_on_duty(p, &t->dialled[i]);
     }
     return all;
 }

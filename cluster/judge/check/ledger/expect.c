@@ -114,6 +114,14 @@ static bool had_no_owner(const struct history *h, struct device_id point,
                          const struct history_leg *leg, int64_t since_us)
 {
     struct proc_id owner = history_owner(h, point, since_us);
+
+    /* In an island, a claim ends with its node. The caller's node notices that death only later,
+     * and until then it lets new callers wait. */
+    if (topology_has_islands(h->topology) && !proc_id_some(owner) &&
+        !proc_id_some(history_owner(h, point, leg->end_us))) {
+        return leg->answer_us == 0;
+    }
+
     uint32_t kinds = DISTURBANCE_CALLMANAGER_DEAD;
     if (leg->reason == REASON_NO_CONTROLLER) {
         kinds |= DISTURBANCE_SILENT;

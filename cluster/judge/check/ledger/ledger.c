@@ -224,10 +224,25 @@ static bool messages_disrupted(const struct history *h, int64_t from, int64_t un
                           from - expect_detection_us(h), until - 1);
 }
 
+/* Whether the step `register` had taken the phone from its node, which does not know that until the
+ * phone has registered again. */
+static bool was_ordered_away(const struct history *h, struct device_id phone, int64_t from,
+                             int64_t until)
+{
+    const struct key_index_row events = history_device_events(h, phone);
+    EVENTS_EACH (e, history_during(h, events, from, until)) {
+        if (e->kind == EVENT_DEVICE_LOST && e->reason == REASON_ORDERED) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether it is legitimate that a call record has no leg in the fleet's call log. Either the fleet
  * has not logged the leg yet, because the leg is still up or awaits its last media and wrap-up
  * data. Or the call never reached the phone, which was partitioned from the call's CallManager or
- * had missed the acknowledgement of its registration there. Or its caller hung up at once. */
+ * had missed the acknowledgement of its registration there, or was told to register again. Or its
+ * caller hung up at once. */
 static bool unlogged(const struct history *h, const struct history_row *row)
 {
     struct leg_times leg_times = leg_times_of(h, row);
@@ -240,6 +255,7 @@ static bool unlogged(const struct history *h, const struct history_row *row)
         bool missed_ack = agent_id_some(row->agent) && history_missed_ack(h, phone, row->at_us);
         return leg_times.first != HISTORY_FOREVER &&
                (messages_disrupted(h, leg_times.first, row->at_us) || missed_ack ||
+                was_ordered_away(h, phone, tracked_legs_earliest_us(h, row), row->at_us) ||
                 dial_was_left_unnamed(h, row->call));
     }
     return ledger_may_be_pending(h, leg_times.end, log_delay_us(h));
@@ -308,11 +324,13 @@ static bool explains_unseen(const struct history *h, const struct ledger_entry *
         }
     }
 
-    /* The CallManager failed before it could report the leg. */
+    /* The CallManager failed before it could report the leg. A route point hears of a caller only
+     * by an offer, which may cross a slow link. */
     const uint32_t failures = (DISTURBANCE_ANY & ~DISTURBANCE_NO_CTIMANAGER) | DISTURBANCE_IF_FAULT;
     const int64_t slack_us = expect_slack_us(h) - 1;
+    const int64_t report_us = entry->at_route_point ? TOLERANCE_LEG_NEWS_US : slack_us;
     if (disturbance_next(h, proc_set_of(owner), failures, leg->begin_us - slack_us,
-                         leg->begin_us + slack_us) != NULL) {
+                         leg->begin_us + report_us) != NULL) {
         return true;
     }
 

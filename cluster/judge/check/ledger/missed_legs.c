@@ -66,6 +66,14 @@ static int64_t tracked_us(const struct history *h, const struct history_leg *leg
     return first;
 }
 
+/* Whether `e` may show that an open leg has ended, or has moved to another call. Such a leg is
+ * only not in the call log yet: its line waits for the wrap-up data. */
+static bool may_have_left(const struct history_leg *leg, const struct event *e)
+{
+    return e->kind == EVENT_CALL_END ||
+           (e->kind == EVENT_CALL_STATE && !call_id_eq(e->call, leg->call));
+}
+
 /* When the leg ended, or its phone lost its CallManager. */
 static int64_t served_until(const struct history *h, const struct history_leg *leg)
 {
@@ -73,7 +81,7 @@ static int64_t served_until(const struct history *h, const struct history_leg *l
 
     EVENTS_EACH (e,
                  history_during(h, history_device_events(h, leg->device), leg->begin_us, end - 1)) {
-        if (e->kind == EVENT_DEVICE_LOST) {
+        if (e->kind == EVENT_DEVICE_LOST || (leg->open && may_have_left(leg, e))) {
             return e->at.us;
         }
     }

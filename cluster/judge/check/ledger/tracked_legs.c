@@ -317,16 +317,32 @@ static bool gave_up(const struct history *h, const struct event *tracked, int64_
     return standby != NULL && standby->at.us <= until;
 }
 
+/* Whether the leg was over at the side when the run found the site quiet, by `until`.
+ *
+ * That look sees the agents, but not the queue. For example, a SIP caller may still wait there. Or
+ * the route point's node has died, and without a quorum nobody has told the side. */
+static bool was_drained(const struct history *h, const struct event *tracked, int64_t until)
+{
+    const int64_t quiet_us = h->delivered_us;
+    if (quiet_us <= tracked->at.us || until < quiet_us) {
+        return false;
+    }
+    if (!is_route_point(h, tracked->device) || point_lost_us(h, tracked) < quiet_us) {
+        return true;
+    }
+    return ended_us(h, tracked) <= quiet_us &&
+           path_was_healthy(h, tracked, tracked->at.us, quiet_us + 1);
+}
+
 /* Whether the side itself had to write the record by `until`, at which it still ran. */
 static bool was_due(const struct history *h, const struct event *tracked, int64_t until)
 {
     const size_t end = history_from(h, until + 1);
-    const bool drained = tracked->at.us < h->delivered_us && h->delivered_us <= until;
-
     if (agent_was_free(h, tracked, end) || was_cut(h, tracked, end)) {
         return true;
     }
-    return !is_in_wrapup(h, tracked, end) && (drained || heard_the_end(h, tracked, until));
+    return !is_in_wrapup(h, tracked, end) &&
+           (was_drained(h, tracked, until) || heard_the_end(h, tracked, until));
 }
 
 static struct proc_id other_side(const struct history *h, struct proc_id side)

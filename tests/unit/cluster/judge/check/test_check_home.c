@@ -554,6 +554,33 @@ TEST(test_check_home__home_2_accepts_a_release_by_the_registry_as_a_cause)
     }
 }
 
+/* A node drops the phones of a fleet that hangs for longer than their keepalives allow. */
+TEST(test_check_home__home_2_accepts_a_long_and_recent_hang_of_the_fleet_as_a_cause)
+{
+    static const struct {
+        int64_t from_ms, until_ms;
+        enum verdict verdict;
+    } rows[] = {
+        {58000, 64990, VERDICT_PASS},
+        {64500, 64990, VERDICT_FAIL},
+        {48000, 54990, VERDICT_FAIL},
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        good_run_make();
+        good_run_fault(EVENT_FAULT, GOOD_FLEET, "hang", rows[i].from_ms * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_FLEET, "hang", rows[i].until_ms * GOOD_MS);
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, 65000 * GOOD_MS);
+        e->device.v = 3;
+        e->peer = GOOD_SUB2;
+        e->epoch = 4;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-2")->verdict, rows[i].verdict);
+        history_free(&good);
+    }
+}
+
 static void go_home_early(void)
 {
     good_run_make();

@@ -466,10 +466,10 @@ TEST(test_check_live__an_outage_at_the_end_is_found_in_the_events_and_fails_afte
     }
 }
 
-static void log_all_out(uint32_t code, int64_t at)
+static void log_all_out(struct proc_id side, uint32_t code, int64_t at)
 {
     const size_t first = good.events_n;
-    good_run_agents(GOOD_PGA, AGENT_STATE_LOGGED_OFF, 5001, 5000 + AGENTS, at);
+    good_run_agents(side, AGENT_STATE_LOGGED_OFF, 5001, 5000 + AGENTS, at);
     for (struct event *e = &good_events[first]; e < good_events + good.events_n; e++) {
         snprintf(e->text, sizeof e->text, "%u", code);
     }
@@ -480,7 +480,7 @@ TEST(test_check_live__a_number_whose_agents_left_before_the_faults_has_no_outage
 {
     for (int64_t at = CUT - S; at <= CUT + S; at += 2 * S) {
         begin();
-        log_all_out(LOGOUT_PHONE_LOST, at);
+        log_all_out(GOOD_PGA, LOGOUT_PHONE_LOST, at);
         good_run_fault(EVENT_FAULT, GOOD_FLEET, "entry gw1", CUT);
         struct event *off = good_run_event(EVENT_GATEWAY_OPEN, GOOD_FLEET, CUT);
         off->device.v = GOOD_GATEWAY;
@@ -488,6 +488,16 @@ TEST(test_check_live__a_number_whose_agents_left_before_the_faults_has_no_outage
         assert_int_equal(judged_by(check_live_1), at < CUT ? VERDICT_PASS : VERDICT_FAIL);
     }
     assert_non_null(strstr(result.observed, "no caller could reach an agent at the end"));
+}
+
+TEST(test_check_live__a_number_whose_agents_logged_out_themselves_has_no_outage)
+{
+    begin();
+    good_run_fault(EVENT_FAULT, GOOD_FLEET, "entry gw1", CUT);
+    good_run_event(EVENT_GATEWAY_OPEN, GOOD_FLEET, CUT)->device.v = GOOD_GATEWAY;
+    log_all_out(GOOD_PGA, 0, CUT + S);
+
+    assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
 }
 
 /* A CTI client would drive the only agent of a second pair, but has never connected. */
@@ -526,7 +536,7 @@ TEST(test_check_live__agents_who_logged_out_themselves_miss_no_service)
         good_topology.dialled[0].pair = 5001;
         cut(GOOD_FLEET, GOOD_PGA, HISTORY_FOREVER);
         cut(GOOD_FLEET, GOOD_PGB, HISTORY_FOREVER);
-        log_all_out(forced ? LOGOUT_PHONE_LOST : 0, CUT + S);
+        log_all_out(GOOD_PGA, forced ? LOGOUT_PHONE_LOST : 0, CUT + S);
 
         assert_int_equal(judged_by(check_live_1), forced ? VERDICT_FAIL : VERDICT_PASS);
     }
@@ -558,14 +568,14 @@ TEST(test_check_live__the_later_of_two_active_sides_serves_the_callers)
 TEST(test_check_live__a_replaced_side_logs_out_only_the_agents_that_it_has_kept)
 {
     begin_with_two_active_sides();
-    log_all_out(LOGOUT_PHONE_LOST, CUT + 5 * S);
+    log_all_out(GOOD_PGA, LOGOUT_PHONE_LOST, CUT + 5 * S);
     assert_int_equal(judged_by(check_live_1), VERDICT_PASS);
 
     open_desktops(GOOD_PGA, CUT + 3 * S);
     assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
 
     begin_with_two_active_sides();
-    good_run_agents(GOOD_PGB, AGENT_STATE_LOGGED_OFF, 5001, 5000 + AGENTS, CUT + 5 * S);
+    log_all_out(GOOD_PGB, LOGOUT_PHONE_LOST, CUT + 5 * S);
     assert_int_equal(judged_by(check_live_1), VERDICT_FAIL);
 }
 

@@ -209,6 +209,44 @@ TEST(test_check_outcomes__a_node_must_not_refuse_the_call_of_an_idle_phone)
     }
 }
 
+TEST(test_check_outcomes__a_node_may_refuse_a_trunk_until_it_serves_if_another_takes_the_call)
+{
+    enum { CATCHES_UP, HAS_SERVED, CALL_IS_LOST, NO_TRUNK, CASES };
+    for (int c = 0; c < CASES; c++) {
+        begin();
+        good_topology.gateways[0].trunk = c != NO_TRUNK;
+        good_run_event(EVENT_LEASE_GOT, GOOD_SUB2, 15 * S);
+        if (c == HAS_SERVED) {
+            good_run_event(EVENT_REGISTER_ACKED, GOOD_SUB2, 16 * S)->device.v = 11;
+        }
+
+        struct event *e = good_run_event(EVENT_KEY_REFUSED, GOOD_SUB2, 20 * S);
+        e->device.v = GOOD_GATEWAY;
+        e->value = KEY_DIAL;
+        e->reason = REASON_NO_QUORUM;
+        if (c != CALL_IS_LOST) {
+            dials(GOOD_GATEWAY, "1012", CALL, 20 * S + 1);
+            rings(12, CALL, 20 * S + 2);
+        }
+
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, c != CATCHES_UP);
+    }
+}
+
+TEST(test_check_outcomes__only_an_order_to_register_ends_the_calm_when_a_phone_leaves)
+{
+    for (int ordered = 0; ordered <= 1; ordered++) {
+        begin();
+        struct event *lost = good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, 20 * S - 1);
+        lost->device.v = 12;
+        lost->reason = ordered ? REASON_ORDERED : REASON_TIMEOUT;
+        dials(11, "1013", CALL, 20 * S);
+        at_phone(EVENT_CALL_END, 11, CALL, 20 * S + 1)->reason = REASON_UNREGISTERED;
+
+        assert_int_equal(judged_by(check_service_call_4) == VERDICT_FAIL, !ordered);
+    }
+}
+
 /* The caller's earlier call ends while the phone rings, or just before it dials. */
 TEST(test_check_outcomes__a_key_is_judged_unless_the_other_party_has_two_calls)
 {

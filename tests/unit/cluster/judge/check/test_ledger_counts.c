@@ -1,5 +1,7 @@
 /* How many records a call may have: the rules of surplus.h, and those for legs near a fault, far
  * from one, and in a run of release 1.0. */
+#include "cluster/judge/check/ledger/tracked_legs.h"
+
 #include "tests/unit/cluster/judge/check/ledger_story.h"
 
 #define assert_ledger(text) assert_string_equal(ledger_text(), text)
@@ -296,4 +298,86 @@ TEST(test_ledger_counts__far_from_a_fault_an_old_run_still_fails_for_a_missing_r
     as_of_release_1_0();
 
     assert_ledger("phone: lost");
+}
+
+/* ---- Records that are not due ---- */
+
+/* The run ends so soon after it was quiet that nothing else makes the record due. */
+TEST(test_ledger_counts__a_quiet_site_owes_the_record_of_a_queue_only_if_the_side_could_know)
+{
+    enum { HUNG_UP, STILL_WAITS, NODE_DIED, CASES };
+    const int64_t end_ms = (GOOD_END - story_us(0)) / GOOD_MS;
+
+    for (int c = 0; c < CASES; c++) {
+        struct tracked_legs found;
+        caller_dials();
+        (void)tracks(PGA, QUEUE, 1);
+        if (c != STILL_WAITS) {
+            caller_hangs_up(end_ms - 200);
+        }
+        if (c == NODE_DIED) {
+            fault(GOOD_SUB1, "crash", end_ms - 300, end_ms - 150);
+        }
+        good.delivered_us = story_us(end_ms - 100);
+        good_run_finish();
+
+        tracked_legs_find(&good, &found);
+        assert_int_equal(found.unwritten_n, c == HUNG_UP);
+        tracked_legs_free(&found);
+        history_free(&good);
+    }
+}
+
+TEST(test_ledger_counts__a_caller_is_lost_only_if_the_route_points_node_had_time_to_tell_a_side)
+{
+    for (int64_t died_ms = 50; died_ms <= 2050; died_ms += 2000) {
+        caller_dials();
+        struct event *held = good_run_event(EVENT_OWNER_CHANGED, GOOD_SUB1, story_us(-9000));
+        held->device.v = QUEUE;
+        held->peer = GOOD_SUB2;
+        held->epoch = 9;
+        fault(GOOD_SUB2, "crash", died_ms, 9000);
+        story_end_leg(story.caller, REASON_NO_CONTROLLER, 5000);
+
+        assert_ledger(died_ms == 50 ? "queue: unseen" : "queue: lost");
+    }
+}
+
+TEST(test_ledger_counts__a_caller_in_an_island_is_lost_only_if_a_node_held_the_route_point)
+{
+    for (int died = 0; died <= 1; died++) {
+        caller_dials();
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        good_run_event(EVENT_CLAIMED, GOOD_SUB2, story_us(-9000))->device.v = QUEUE;
+        if (died) {
+            fault(GOOD_SUB2, "crash", -100, 9000);
+        }
+        story_end_leg(story.caller, REASON_NO_CONTROLLER, 5000);
+
+        assert_ledger(died ? "" : "queue: lost");
+    }
+}
+
+TEST(test_ledger_counts__a_phone_misses_its_ring_only_if_it_was_just_told_to_register)
+{
+    static const struct {
+        int64_t told_ms;
+        const char *ledger;
+    } cases[] = {{-10, ""}, {-9000, "phone: unexplained"}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        caller_dials();
+        struct event *told =
+            good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, story_us(cases[i].told_ms));
+        told->device.v = PHONE;
+        told->reason = REASON_ORDERED;
+
+        const struct tracked queue = tracks(PGA, QUEUE, 1);
+        call_is_routed(PGA, 2);
+        passes(PGA, queue, 3);
+        writes(PGA, tracks(PGA, PHONE, 3), CUT, 100);
+        story_end_leg(story.caller, REASON_UNREGISTERED, 100);
+
+        assert_ledger(cases[i].ledger);
+    }
 }

@@ -106,6 +106,32 @@ TEST(test_tracked_legs__a_side_that_takes_over_must_track_a_leg_that_is_up)
     assert_false(missed(leg_at(200, 3000)));
 }
 
+/* Its line in the call log waits for the wrap-up data, so only its events show that it is over. */
+TEST(test_tracked_legs__an_open_leg_is_up_until_it_ends_or_moves_to_another_call)
+{
+    static const struct {
+        enum event_kind kind;
+        uint64_t call;
+        bool is_missed;
+    } rows[] = {
+        {EVENT_CALL_STATE, 0x700, true},
+        {EVENT_CALL_END, 0x700, false},
+        {EVENT_CALL_STATE, 0x702, false},
+    };
+
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        switched();
+        tracks(GOOD_PGA, 0x701, 9000);
+        const uint32_t leg = leg_at(200, 200);
+        good_legs[leg].open = true;
+
+        struct event *e = good_run_event(rows[i].kind, GOOD_FLEET, T + 500 * GOOD_MS);
+        e->device = good_legs[leg].device;
+        e->call.v = rows[i].call;
+        assert_int_equal(missed(leg), rows[i].is_missed);
+    }
+}
+
 TEST(test_tracked_legs__only_a_fault_on_the_way_of_a_leg_excuses_the_side)
 {
     switched();
