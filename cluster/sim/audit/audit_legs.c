@@ -166,7 +166,7 @@ static void read_end(struct audit *a, struct callmanager *cm, const struct party
         return;
     }
 
-    const bool abandoned = b->pressing && b->party.state != LEG_RINGING;
+    const bool abandoned = b->pressing ? b->party.state != LEG_RINGING : call->caller_left;
     audit_rule_always(c,
                       call_id_eq(a->voice->procs[cm->self.v].manager.failed, p->call) != abandoned,
                       "a route point is misinformed about the failure of its call");

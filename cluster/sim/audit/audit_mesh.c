@@ -162,7 +162,7 @@ static void check_gone(struct audit *a, struct callmanager *cm, const struct msg
                       "a party that is gone stays in its call");
     audit_rule_always(c, (call != NULL) == goes_on,
                       "the loss of a party has a wrong effect on its call");
-    if (call != NULL && b->party.state == LEG_RINGING) {
+    if (call != NULL && b->party.state == LEG_RINGING && !call->caller_left) {
         audit_rule_always(c,
                           retries ? strcmp(call->again, b->party.own) == 0
                                   : call->deadline.us ==

@@ -61,7 +61,10 @@ void audit_routes_check(struct audit *a, struct callmanager *cm, const struct ca
     audit_rule_always(c, !retries || call->deadline.us <= cm->now.us + RETRY_US,
                       "an offer is not repeated in time");
 
-    if (party_established(caller)) {
+    if (call->caller_left && !call->routing) {
+        audit_rule_always(c, call->deadline.us <= cm->now.us,
+                          "a hang-up still waits after its offer was answered");
+    } else if (party_established(caller)) {
         audit_rule_always(c,
                           !audit_voice_is_set(call->deadline) && !call->routing &&
                               (call->parties_n > 1 || call->lost > 0),
