@@ -353,9 +353,13 @@ static bool has_split_votes(const struct telling *t)
     int64_t led = 0;
     int64_t term = 0;
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if (e->kind == EVENT_RAFT_STATE && e->at.us <= t->r->example.at_us) {
-            term = max(term, event_raft_state_term(e));
-            led = event_raft_state_state(e) == RAFT_STATE_LEADER ? term : led;
+        if (e->kind != EVENT_RAFT_STATE || e->at.us > t->r->example.at_us) {
+            continue;
+        }
+
+        term = max(term, event_raft_state_term(e));
+        if (event_raft_state_state(e) == RAFT_STATE_LEADER) {
+            led = term;
         }
     }
 
