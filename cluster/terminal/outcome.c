@@ -14,10 +14,14 @@
 #define LINE_LEN    512
 #define UNDO_BESIDE "        undo: "
 
-static struct {
+#define CAPTURES_MAX 8 /* one within the other */
+
+/* The last one takes the errors. */
+static struct capture {
     char *text;
     size_t size;
-} kept;
+} captures[CAPTURES_MAX];
+static size_t captures_n;
 
 static struct {
     bool on;
@@ -41,8 +45,13 @@ void outcome_hold_advice(void)
 
 void outcome_capture(char *ret, size_t size)
 {
-    kept.text = ret;
-    kept.size = size;
+    if (ret == NULL) {
+        ASSERT(captures_n > 0);
+        captures_n--;
+    } else {
+        ASSERT(captures_n < CAPTURES_MAX);
+        captures[captures_n++] = (struct capture){ret, size};
+    }
 }
 
 /* Print a message of any length on stderr, wrapped to the terminal. */
@@ -64,8 +73,9 @@ int outcome_error(enum outcome code, const char *next, const char *format, ...)
 {
     va_list args;
     va_start(args, format);
-    if (kept.text != NULL) {
-        vsnprintf(kept.text, kept.size, format, args);
+    if (captures_n > 0) {
+        const struct capture *kept = &captures[captures_n - 1];
+        vsnprintf(kept->text, kept->size, format, args);
         va_end(args);
         return (int)code;
     }

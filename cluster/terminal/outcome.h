@@ -45,9 +45,8 @@ int outcome_errno(enum outcome code, int error, const char *format, ...)
 /* Return if the code is OUTCOME_DONE; otherwise exit with it, the error having been printed
  * already. For commands that have nothing to clean up. */
 void outcome_need(int code);
-/* Write later errors to `ret`, without advice, for callers that build their own message. NULL:
- * print
- * them again. */
+/* Write later errors to `ret`, without advice, for callers that build their own message. NULL ends
+ * that: errors then go where they went before, which may be the capture of a caller. */
 void outcome_capture(char *ret, size_t size);
 /* From now on, print the advice of an error only before the next error, or at the exit. It thus
  * stays the last line of a command that goes on to say what it has changed. */

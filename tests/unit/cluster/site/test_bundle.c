@@ -17,7 +17,11 @@ static int set_up(void **state)
 {
     (void)state;
     folder = folder_make();
-    outcome_capture(error, sizeof error);
+    static bool captures;
+    if (!captures) {
+        outcome_capture(error, sizeof error);
+        captures = true;
+    }
     return 0;
 }
 

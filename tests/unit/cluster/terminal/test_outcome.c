@@ -63,6 +63,20 @@ static bool advises_room(int error, const char *path)
     return strstr(text, OUTCOME_MAKE_ROOM) != NULL;
 }
 
+TEST(test_outcome__a_capture_goes_on_after_one_within_it)
+{
+    char outer[16] = "", inner[16] = "";
+    outcome_capture(outer, sizeof outer);
+    outcome_capture(inner, sizeof inner);
+    assert_int_equal(outcome_error(OUTCOME_NO, NULL, "first"), OUTCOME_NO);
+    outcome_capture(NULL, 0);
+    assert_int_equal(outcome_error(OUTCOME_NO, NULL, "second"), OUTCOME_NO);
+    outcome_capture(NULL, 0);
+
+    assert_string_equal(inner, "first");
+    assert_string_equal(outer, "second");
+}
+
 TEST(test_outcome__a_full_disk_is_known_by_its_errno_and_not_by_its_words)
 {
     assert_true(advises_room(ENOSPC, "file"));
