@@ -160,20 +160,20 @@ static bool compares_policies(const struct range *r)
     return r->ask.scenario != NULL && policies_are_compared(r->ask.scenario);
 }
 
-/* Record a seed's first failed check in full, and the others by id. NULL if none failed. */
+/* Record the likeliest cause of a seed's failure in full, and the other failed checks by id. NULL
+ * if none failed. */
 static struct failure *add_failed(struct range *r, uint64_t seed, const struct sim_outcome *o)
 {
-    struct failure *f = NULL;
-    for (size_t i = 0; i < o->results_n; i++) {
-        const struct check_result *c = &o->results[i];
-        if (c->verdict != VERDICT_FAIL) {
-            continue;
-        }
-        if (f == NULL) {
-            f = add_failure(r, seed);
-            snprintf(f->check, sizeof f->check, "%s", c->id);
-            snprintf(f->observed, sizeof f->observed, "%s", c->observed);
-        } else {
+    const struct check_result *first = check_first_failure(o->results, o->results_n);
+    if (first == NULL) {
+        return NULL;
+    }
+
+    struct failure *f = add_failure(r, seed);
+    snprintf(f->check, sizeof f->check, "%s", first->id);
+    snprintf(f->observed, sizeof f->observed, "%s", first->observed);
+    for (const struct check_result *c = o->results; c < o->results + o->results_n; c++) {
+        if (c->verdict == VERDICT_FAIL && c != first) {
             size_t used = strlen(f->observed);
             snprintf(f->observed + used, sizeof f->observed - used, "; %s, too", c->id);
         }

@@ -81,6 +81,12 @@ static void try_done(void *context, uint64_t nth, const void *result, const char
         note_result(s, (uint32_t)nth, &crash);
         return;
     }
+
+    /* The first run chooses the check that must go on failing. */
+    const struct check_result *first = check_first_failure(outcome->results, outcome->results_n);
+    if (first != NULL) {
+        note_result(s, (uint32_t)nth, first);
+    }
     for (size_t i = 0; i < outcome->results_n; i++) {
         note_result(s, (uint32_t)nth, &outcome->results[i]);
     }

@@ -52,9 +52,11 @@ rehome_library(check PURE
         invariant/check_proc.c
         invariant/check_raft.c
         invariant/check_raft_lost.c
+        invariant/check_raft_stored.c
         invariant/check_reg.c
         invariant/check_reg_3.c
         invariant/check_reg_5.c
+        invariant/check_requests.c
         invariant/check_tcd.c
         invariant/check_sent.c
         invariant/client_facts.c
@@ -127,6 +129,7 @@ rehome_test(check_mds USES good_judged)
 rehome_test(check_outcomes USES good_judged)
 rehome_test(check_pg USES good_judged)
 rehome_test(check_registry USES good_judged)
+rehome_test(check_replication USES check good_run)
 rehome_test(check_sip USES good_judged)
 rehome_test(check_writes USES check good_run)
 rehome_test(own_requests USES check good_run)

@@ -104,10 +104,14 @@ static const struct check invariants[] = {
      REVISION_ANY},
     {"RAFT-3", "A leader serves only with every committed entry", check_raft_3, never, always,
      REVISION_ANY},
+    {"RAFT-4", "A committed entry is on the disks of a majority", check_raft_stored_4, never,
+     always, REVISION_ANY},
     {"PROC-1", "No process dies unless it is told to", check_proc_1, never, always, REVISION_ANY},
     {"LIVE-1", "Healthy again within the bound", check_live_1, always, has_phones, REVISION_ANY},
     {"LIVE-2", "What can be served during a fault is served", check_live_2, never, has_phones,
      REVISION_1_2},
+    {"LIVE-3", "While the cluster is calm, each write and read gets an answer",
+     check_requests_live_3, never, always, REVISION_ANY},
     {"ISL-1", "Within an island a device has one owner", check_island_1, always,
      topology_has_islands, REVISION_ANY},
     {"ISL-2", "After the heal the registry shows what the nodes serve", check_island_2, never,
@@ -154,6 +158,40 @@ enum verdict check_sum_up(struct check_result *results, size_t n)
     return VERDICT_PASS;
 }
 
+bool check_is_basic(const struct check_result *result)
+{
+    return result->of_raft || strncmp(result->id, "RAFT-", strlen("RAFT-")) == 0 ||
+           strcmp(result->id, "REG-4") == 0 || strcmp(result->id, "PROC-1") == 0;
+}
+
+int64_t check_failed_us(const struct check_result *result)
+{
+    const struct check_example *e = &result->example;
+    if (e->at_us != 0) {
+        return e->at_us;
+    }
+    return e->evidence_us != 0 ? e->evidence_us : HISTORY_FOREVER;
+}
+
+static bool precedes(const struct check_result *a, const struct check_result *b)
+{
+    if (check_is_basic(a) != check_is_basic(b)) {
+        return check_is_basic(a);
+    }
+    return check_failed_us(a) < check_failed_us(b);
+}
+
+const struct check_result *check_first_failure(const struct check_result *results, size_t n)
+{
+    const struct check_result *first = NULL;
+    for (const struct check_result *r = results; r < results + n; r++) {
+        if (r->verdict == VERDICT_FAIL && (first == NULL || precedes(r, first))) {
+            first = r;
+        }
+    }
+    return first;
+}
+
 /* An incomplete recording can show a violation but cannot prove a pass, so it adds a required,
  * inconclusive result. Returns the number of results added. */
 static size_t check_recording(const struct history *h, struct check_result *result)
@@ -177,7 +215,7 @@ static size_t check_recording(const struct history *h, struct check_result *resu
 static bool judges_only_calm(const struct check_result *result)
 {
     const char *id = result->same_as[0] != '\0' ? result->same_as : result->id;
-    return strcmp(id, "CALL-4") == 0 || strcmp(id, "AGT-3") == 0;
+    return strcmp(id, "CALL-4") == 0 || strcmp(id, "AGT-3") == 0 || strcmp(id, "LIVE-3") == 0;
 }
 
 /* A pass that rests on a few of many cases is no evidence. */
@@ -220,7 +258,8 @@ static void cut_run_free(struct cut_run *s)
  * events of a standstill that was cut out. */
 static bool judges_order(check_judge *judge)
 {
-    return judge == check_reg_1 || judge == check_reg_2 || judge == check_reg_3;
+    return judge == check_reg_1 || judge == check_reg_2 || judge == check_reg_3 ||
+           judge == check_raft_stored_4;
 }
 
 /* A missed deadline may be due to a standstill of the machine, so judge the run again with the

@@ -5,7 +5,7 @@
 #include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/verdict.h"
 
-#define CHECK_RESULTS_MAX 116 /* for the invariants, the promises, and missed steps */
+#define CHECK_RESULTS_MAX 118 /* for the invariants, the promises, and missed steps */
 
 /* The ids of results that come from no judge. */
 #define CHECK_RECORD  "RECORD"  /* the recording is incomplete */
@@ -15,7 +15,7 @@
 #define CHECK_AT_MOST "AT-MOST" /* a time limit from the command line */
 
 #define CHECK_FINDINGS_MAX \
-    36 /* of the trimmed pieces of a run: one for each invariant, and RECORD */
+    38 /* of the trimmed pieces of a run: one for each invariant, and RECORD */
 #define CHECK_START_TRIMMED "the start of the scenario was trimmed to keep the disk budget"
 
 struct promise;
@@ -42,6 +42,14 @@ size_t check_run(const struct history *h, const struct promise *promises, size_t
 /* The verdict of a run: any failure, else any required result that is inconclusive, else a pass.
  * Marks the results that decided it. */
 enum verdict check_sum_up(struct check_result *results, size_t n);
+
+/* Whether it judges Raft or the life of a process, whose failure makes the phones' checks fail. */
+bool check_is_basic(const struct check_result *result);
+/* When a failed check was first violated; HISTORY_FOREVER if it does not say. */
+int64_t check_failed_us(const struct check_result *result);
+/* The likeliest cause of the failures: the earliest basic one, or else the earliest. NULL if no
+ * check failed. */
+const struct check_result *check_first_failure(const struct check_result *results, size_t n);
 
 /* The two halves of check_run, for a history that has its ledger. The first judges the invariants
  * in this piece of the run alone. The second adds the findings of trimmed pieces and the promises

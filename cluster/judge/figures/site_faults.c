@@ -142,16 +142,6 @@ uint64_t site_faults_harms(const struct site_fault *f)
     return (f->parts[0] | f->parts[1]) & ~f->spared;
 }
 
-bool site_faults_any_harms(const struct site_state *s)
-{
-    for (uint32_t i = 0; i < s->faults_n; i++) {
-        if (site_faults_harms(&s->faults[i]) != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 uint64_t site_faults_cuts(const struct site_state *s, const struct site_fault *f, struct proc_id id)
 {
     uint64_t other_part = f->parts[1];

@@ -13,8 +13,6 @@ void site_faults_restarted(struct site_state *s, struct proc_id id, int64_t at_u
 bool site_faults_has(const struct site_state *s, struct proc_id id, enum fault_life life);
 /* The processes whose trouble the fault can explain; none if it is harmless. */
 uint64_t site_faults_harms(const struct site_fault *f);
-/* Whether a fault is active that is not harmless. */
-bool site_faults_any_harms(const struct site_state *s);
 /* The processes that the fault cuts off from `id` on the visible network, in either direction. */
 uint64_t site_faults_cuts(const struct site_state *s, const struct site_fault *f,
                           struct proc_id id);

@@ -69,17 +69,22 @@ static void add_reason(json_t *reasons, json_t *reason)
 
 struct place {
     enum rank rank;
+    bool basic;    /* it failed, and check_is_basic */
     int64_t at_us; /* of the check's first violation */
     size_t nth;
 };
 
-/* The earliest violation is the most likely cause of the others. */
+/* The earliest violation is the most likely cause of the others. But a check may see its violation
+ * late: REG-1 dates a lost registration by its acknowledgement, and RAFT-3 by the next election. */
 static int by_rank_and_time(const void *a, const void *b)
 {
     const struct place *x = a;
     const struct place *y = b;
     if (x->rank != y->rank) {
         return compare(x->rank, y->rank);
+    }
+    if (x->basic != y->basic) {
+        return x->basic ? -1 : 1;
     }
     return x->at_us != y->at_us ? compare(x->at_us, y->at_us)
                                 : compare((int64_t)x->nth, (int64_t)y->nth);
@@ -94,7 +99,7 @@ static int64_t first_violation_us(const struct judged *j, const struct check_res
     if (strcmp(r->id, "TCD-1") == 0 && j->wrong.n > 0 && j->wrong.at[0].has_leg) {
         return j->wrong.at[0].leg.end_us;
     }
-    return r->example.at_us != 0 ? r->example.at_us : HISTORY_FOREVER;
+    return check_failed_us(r);
 }
 
 /* The results that are told, in their order. The caller frees them. */
@@ -106,7 +111,8 @@ static struct place *order_reasons(const struct judged *j, size_t *ret_n)
     for (size_t i = 0; i < j->results_n; i++) {
         const struct check_result *r = &j->results[i];
         if (rank_of(j, r) != RANK_NONE && !is_told_by_another(j, r)) {
-            all[n++] = (struct place){rank_of(j, r), first_violation_us(j, r), i};
+            const bool basic = r->verdict == VERDICT_FAIL && check_is_basic(r);
+            all[n++] = (struct place){rank_of(j, r), basic, first_violation_us(j, r), i};
         }
     }
 

@@ -342,6 +342,20 @@ static bool lost_with_most_disks(const struct telling *t)
     return of_the_log && members_majority(members_first(t->h->topology), outages_wiped(t->h));
 }
 
+/* Whether a fault that is still in place at the end may explain what was wrong at `at_us`. A change
+ * of the members does not: its list of faults has tried to undo it, and the node did not return. */
+static bool has_unhealed_fault(const struct telling *t, int64_t at_us)
+{
+    const struct site_state *s = &t->j->figures.effects.state;
+    for (const struct site_fault *f = s->faults; f < s->faults + s->faults_n; f++) {
+        if (site_faults_harms(f) != 0 && f->from_us <= at_us &&
+            fault_row(f->kind)->target != FAULT_TARGET_MEMBERS) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void tell_violation(struct telling *t)
 {
     if (is(t, "TCD-1") && t->j->wrong.n > 0) {
@@ -358,7 +372,7 @@ static void tell_violation(struct telling *t)
         t->advice = "A disk with call records was lost. A record survives that only on the disk "
                     "of another controller side.";
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) &&
-               site_faults_any_harms(&t->j->figures.effects.state)) {
+               has_unhealed_fault(t, check_failed_us(t->r))) {
         t->advice = UNDO_FAULTS;
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
@@ -438,7 +452,7 @@ static void tell_unhealed_outage(struct telling *t)
     json_text_add(t->text, "The run was ended during %s outage: %s.",
                   t->j->outage.total ? "a total" : "an", t->j->outage.clause);
     json_text_add(t->command, "rehome status");
-    t->advice = site_faults_any_harms(&t->j->figures.effects.state) ? UNDO_FAULTS : WAIT_LONGER;
+    t->advice = has_unhealed_fault(t, HISTORY_FOREVER) ? UNDO_FAULTS : WAIT_LONGER;
 }
 
 static void tell_doubt(struct telling *t)
@@ -476,7 +490,7 @@ static void tell_doubt(struct telling *t)
     if (t->j->figures.effects.n == 0) {
         t->advice = "A pass needs a fault under traffic: break something in the next run.";
     } else if (is(t, "LIVE-1") || is(t, "HOME-1")) {
-        t->advice = site_faults_any_harms(&t->j->figures.effects.state)
+        t->advice = has_unhealed_fault(t, HISTORY_FOREVER)
                         ? "In the next run, undo the faults and wait until all phones are at home."
                         : "In the next run, wait until all phones are at home.";
     } else if (is(t, "TCD-1")) {

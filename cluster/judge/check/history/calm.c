@@ -9,6 +9,7 @@
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_only.h"
 #include "proto/msg.h"
 
 #include <stdlib.h>
@@ -151,6 +152,8 @@ static void add_event(const struct event *e, struct unrests *all)
 {
     if (e->kind == EVENT_LOOP_LATE) {
         add(all, e->at.us - event_loop_late_late(e), e->at.us + TOLERANCE_BACKLOG_US);
+    } else if (e->kind == EVENT_RAFT_TAMPERED) {
+        add(all, e->at.us, e->at.us + event_raft_tampered_due_in(e) + TOLERANCE_CALM_US);
     } else {
         add(all, e->at.us, e->at.us + TOLERANCE_CALM_US);
     }
@@ -200,19 +203,25 @@ static struct unrests find_unrests(const struct history *h)
     return all;
 }
 
+/* An exercise has no service that would log its revision, and no people. */
+static bool shows_calm(const struct history *h, int64_t at)
+{
+    return h->gaps == 0 && h->lines_gone == 0 &&
+           (raft_only(h->topology) || revision_holds(h, REVISION_1_3, at));
+}
+
 void calm_find(const struct history *h, struct calm *ret_calm)
 {
     const struct unrests all = find_unrests(h);
     const int64_t margin_us = 2 * history_clock_margin_us(h);
     *ret_calm = (struct calm){.h = h, .periods = memory_new(all.n, sizeof(struct calm_period))};
-    ret_calm->logged =
-        h->gaps == 0 && h->lines_gone == 0 && revision_holds(h, REVISION_1_3, h->end_us);
+    ret_calm->logged = shows_calm(h, h->end_us);
 
     int64_t since = h->begin_us + TOLERANCE_CALM_US;
-    for (size_t i = 0; i < all.n && h->gaps == 0 && h->lines_gone == 0; i++) {
+    for (size_t i = 0; i < all.n; i++) {
         struct calm_period p = {.from = history_plus(since, margin_us),
                                 .until = all.at[i].from - margin_us};
-        if (p.from < p.until && revision_holds(h, REVISION_1_3, p.from)) {
+        if (p.from < p.until && shows_calm(h, p.from)) {
             find_servers(h, &p);
             p.acts = logs_acts(h, p.from);
             ret_calm->periods[ret_calm->n++] = p;

@@ -95,6 +95,8 @@ check_judge check_raft_1;
 check_judge check_raft_2;
 /* A new leader serves only once it has every entry that any node applied before. */
 check_judge check_raft_3;
+/* A leader commits an entry only when a majority of its voters has stored it. */
+check_judge check_raft_stored_4;
 
 /* What CTI clients are sent, and what rehome's own ones know, is what happened. Only for a site
  * with a CTI Server. */
@@ -107,6 +109,8 @@ check_judge check_proc_1;
 check_judge check_live_1;
 /* While faults last, the cluster serves all that its healthy part could. */
 check_judge check_live_2;
+/* While the cluster is calm, a whole node answers each write and read. */
+check_judge check_requests_live_3;
 
 /* For check_raft_3: if two different entries were committed at one index, report the first. */
 bool check_raft_lost_entry(const struct history *h, struct check_result *ret);

@@ -8,6 +8,7 @@
 static void report(const struct history *h, const struct raft_safety_property *p, const char *did,
                    const char *rest, struct check_result *ret)
 {
+    ret->of_raft = true;
     ret->cases.judged = p->tested;
     if (p->broken_by == NULL) {
         check_report(ret, check_verdict_of(p->tested, 0), "entries tested: %llu",
@@ -55,6 +56,7 @@ void promise_safety_completeness(const struct history *h, struct check_result *r
 void promise_safety_state_machine(const struct history *h, struct check_result *ret)
 {
     const uint64_t tested = raft_safety_of(h).repeated_commits;
+    ret->of_raft = true;
     ret->cases.judged = tested;
     if (!check_raft_lost_entry(h, ret)) {
         check_report(ret, check_verdict_of(tested, 0), "entries tested: %llu",

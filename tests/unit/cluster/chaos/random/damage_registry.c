@@ -1,11 +1,14 @@
 /* Damage to registrations, lookups, replicas and Raft. */
 #include "tests/unit/cluster/chaos/random/damage.h"
 
+#include "cluster/judge/check/history/calm.h"
 #include "cluster/judge/check/history/connectivity.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 #include "node/base/workload_key.h"
 
 #define MS INT64_C(1000)
@@ -245,7 +248,7 @@ static bool diverges(struct damaged *d, const struct event *hash)
     return true;
 }
 
-/* -- RAFT-1 to RAFT-3. -- */
+/* -- RAFT-1 to RAFT-4, and LIVE-3. -- */
 
 static bool two_leaders(struct damaged *d, const struct event *state)
 {
@@ -316,6 +319,48 @@ static bool serves_early(struct damaged *d, const struct event *serving)
     }
     damaged_event(d, serving)->value = committed - 1;
     return true;
+}
+
+/* The leader commits an entry that no follower has stored by its next mark. */
+static bool commits_early(struct damaged *d, const struct event *mark)
+{
+    const struct history *h = d->sound;
+    const struct event *state = history_last(h, EVENT_RAFT_STATE, mark->proc, index_of(h, mark));
+    const struct event *before = history_last(h, EVENT_RAFT_LOG, mark->proc, index_of(h, mark));
+    if (state == NULL || state->value != RAFT_STATE_LEADER || !history_follows(before, state)) {
+        return false;
+    }
+
+    int64_t stored = 0;
+    PROC_SET_EACH (node, design_kind(h->topology, PROC_NODE)) {
+        const struct event *next =
+            history_next(h, EVENT_RAFT_LOG, node, history_from(h, mark->at.us + 1));
+        if (next == NULL || next->value == 0) {
+            return false;
+        }
+        stored = max(stored, next->value);
+    }
+    damaged_event(d, mark)->value2 = stored + 1;
+    return true;
+}
+
+/* A node never answers, although it runs, and the cluster stays calm and the client at work. */
+static bool never_answered(struct damaged *d, const struct event *answer)
+{
+    const struct history *h = d->sound;
+    const int64_t until = answer->at.us + h->topology->timers.live_bound.us;
+    struct calm calm;
+    calm_find(h, &calm);
+    const struct calm_period *p = calm_during(&calm, answer->at.us - 1000 * MS, until);
+    const bool fits =
+        p != NULL && proc_set_has(p->nodes, answer->peer) && answer->reason == REASON_NONE &&
+        history_next(h, EVENT_WRITE_ASKED, answer->proc, history_from(h, until)) != NULL;
+    calm_free(&calm);
+
+    if (fits) {
+        damaged_drop(d, answer);
+    }
+    return fits;
 }
 
 /* -- ISL-1 to ISL-3. -- */
@@ -538,6 +583,9 @@ const struct damage damage_registry[] = {
     {"RAFT-2", "two entries are applied in the wrong order", EVENT_OWNER_CHANGED,
      applied_out_of_order, NULL},
     {"RAFT-3", "a leader serves without a committed entry", EVENT_RAFT_SERVING, serves_early, NULL},
+    {"RAFT-4", "a leader commits what no follower has", EVENT_RAFT_LOG, commits_early, NULL},
+    {"LIVE-3", "a write gets no answer", EVENT_WRITE_ANSWERED, never_answered, NULL},
+    {"LIVE-3", "a read gets no answer", EVENT_READ_ANSWERED, never_answered, NULL},
     {"ISL-1", "a node keeps a device that has moved", EVENT_CLAIM_ENDED, keeps_moved_device, NULL},
     {"ISL-2", "the registry never records a move", EVENT_OWNER_CHANGED, never_recorded, NULL},
     {"ISL-3", "a device is reset without a duplicate", EVENT_NONE, reset_without_cause, node_died},
