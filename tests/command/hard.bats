@@ -30,19 +30,30 @@ with() {
     [[ "$(draw --seed 1)" != *snapshot_every* ]]
 }
 
-@test "after its single faults, --hard draws those that it drew in the last release, at the same distances" {
+@test "after its single faults and changes of members, --hard draws those that it drew in the last release, at the same distances" {
     sum() {
-        draw --hard "$@" | grep '{at:' | grep -v 'fault: replace' | tail -n +4 |
+        draw --hard "${@:2}" | grep '{at:' | tail -n +$(($1 + 1)) |
             awk '{ if (NR == 1) first = $3 + 0; $3 = sprintf("%.2f", $3 - first); print }' | cksum
     }
-    [ "$(sum --seed 1)" = "1856006168 3618" ]
-    [ "$(sum --seed 7 --topology duplex-icm --duration 10m --faults crash,slow)" = "850206420 17363" ]
+    [ "$(sum 8 --seed 1)" = "1856006168 3618" ]
+    [ "$(sum 3 --seed 7 --topology duplex-icm --duration 10m --faults crash,slow)" = "850206420 17363" ]
 }
 
 @test "--hard replaces one member and has fickle people, but a plain run has neither" {
     [ "$(draw --hard --seed 1 | grep -c -e 'fault: replace' -e '^fickle_percent: 10$')" = 2 ]
     [[ "$(draw --hard --seed 1 --faults crash)" != *"fault: replace"* ]]
     [[ "$(draw --seed 1)" != *fickle* ]]
+}
+
+@test "--hard hands the lead over, and changes members during other faults" {
+    "$REHOME" chaos --backend sim --hard --topology small --duration 1s --seed 1 --report run --json --quiet >verdict.json
+    jq_true '.verdict == "pass" and any(.checks[]; .id == "RAFT-4" and .verdict == "pass")' <verdict.json
+    jq_true 'any(.checks[]; .id == "LIVE-3" and .cases.judged > 1000)' <verdict.json
+
+    # A leader hands over before it is removed, and the second removal is of a node that has a fault.
+    [ "$(grep -c 'fault: remove' run/played.yaml)" = 2 ]
+    grep -q 'fault: remove.*overlap: true' run/played.yaml
+    "$REHOME" scenario show run/played.yaml >/dev/null
 }
 
 @test "--hard opens with a single fault of each process that the site has, of the kinds that it may use" {

@@ -28,6 +28,16 @@ setup() {
     [ "$one" != "$other" ]
 }
 
+@test "sim: a seed writes and reads, and changes its members unless --faults names the kinds" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" sim --seeds 1 --traffic 10 --report run --quiet
+    "$REHOME" check --json run | jq_true '.checks[] | select(.id == "REG-3") | .observed | test("[1-9][0-9]+ writes")'
+    "$REHOME" events --run run --kind raft_members --json | jq_true '.events | length > 0'
+
+    "$REHOME" sim --seeds 1 --print | grep -q 'fault: remove, target: leader'
+    [[ "$("$REHOME" sim --seeds 1 --faults crash --print)" != *"fault: remove"* ]]
+}
+
 @test "sim: a kept run opens like a recorded one, with the same verdict" {
     dir="$BATS_TEST_TMPDIR/kept"
     run --separate-stderr "$REHOME" sim --seeds 42 --faults crash --faults-max 1 --profile lab --report "$dir"

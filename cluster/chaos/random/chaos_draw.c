@@ -21,6 +21,8 @@
 #define LASTING_ONE_IN 4
 #define LASTING_MAX    3 /* more faults at once seldom leave anything that could serve */
 
+#define WRITES 30 /* a second, in a chaos run; so the log reaches several snapshots in a minute */
+
 #define SERVICE_MIN_US (10 * S) /* of calls after a recovery: enough to ring, talk and hang up */
 
 _Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
@@ -37,7 +39,7 @@ struct tempo {
     int64_t warm_us, faults_us;
     int64_t settle_us;               /* after the bounds of the judges */
     int64_t shortest_us, longest_us; /* of one fault */
-    uint32_t lookups;                /* a second */
+    uint32_t lookups, writes;        /* a second */
 };
 
 struct draw {
@@ -466,6 +468,7 @@ struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed)
     struct scenario *s = scenario_frame_chaos();
     snprintf(s->topology, sizeof s->topology, "%s", options->site);
     keep_traffic(options->topology, s);
+    s->writes = WRITES;
 
     struct draw d = {.options = options, .topology = options->topology, .rand = {seed}};
     make_lanes(&d, options->lose_quorum, options->kinds);
@@ -477,8 +480,8 @@ struct scenario *chaos_draw(const struct chaos_options *options, uint64_t seed)
 
 static const struct tempo *draw_tempo(struct draw *d, const char *profile)
 {
-    static const struct tempo lab = {"lab", 10 * S, 30 * S, 4 * S, S / 5, 8 * S, 4};
-    static const struct tempo srnd = {"srnd", 120 * S, 400 * S, 60 * S, S, 90 * S, 1};
+    static const struct tempo lab = {"lab", 10 * S, 30 * S, 4 * S, S / 5, 8 * S, 4, 5};
+    static const struct tempo srnd = {"srnd", 120 * S, 400 * S, 60 * S, S, 90 * S, 1, 1};
 
     /* Drawn in any case, so that naming the drawn profile changes nothing. */
     bool is_srnd = one_in(d, 8);
@@ -540,6 +543,7 @@ static void set_phases(const struct tempo *tempo, struct scenario *s)
     scenario_entries_time(tempo->faults_us, s->when[0].within);
     scenario_entries_time(calm_us, s->finally[0].within);
     s->lookups = tempo->lookups;
+    s->writes = tempo->writes;
 }
 
 struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32_t kinds)
@@ -588,6 +592,45 @@ void chaos_draw_lasting(uint64_t seed, struct scenario *s)
         struct scenario_entry *e = &s->faults[i];
         scenario_entries_exact_time(end_us - scenario_entries_us(e->at), e->lasts);
     }
+}
+
+/* Let a change of the members begin while another fault lasts, and end within the phase. */
+static void add_change(struct rand_state *rand, struct scenario *s, enum fault_kind kind,
+                       const char *target, int64_t longest_us)
+{
+    if (s->faults_count == CHAOS_DRAW_SEED_FAULTS_MAX) {
+        return;
+    }
+
+    const struct scenario_entry *other = &s->faults[rand_below(rand, s->faults_count)];
+    const int64_t end_us = scenario_entries_us(s->when[0].within);
+    const int64_t at_us = scenario_entries_us(other->at) +
+                          rand_between(rand, 0, min(scenario_entries_us(other->lasts), longest_us));
+    const int64_t lasts_us = min(rand_between(rand, longest_us / 8, longest_us), end_us - at_us);
+
+    struct scenario_entry e = {.fault = kind};
+    snprintf(e.target, sizeof e.target, "%s", target);
+    scenario_entries_exact_time(at_us, e.at);
+    scenario_entries_exact_time(lasts_us, e.lasts);
+    if (lasts_us > 0) {
+        chaos_draw_insert(s, &e);
+    }
+}
+
+void chaos_draw_members(uint64_t seed, struct scenario *s)
+{
+    struct rand_state rand = {seed * 0xd6e8feb86659fd93 + 4};
+    const struct topology_timers timers = timers_of(s->site.profile);
+    const int64_t notice_us = timers.phone_keepalive.us * timers.phone_misses;
+    s->faults =
+        memory_more(s->faults, max(s->faults_count, (uint32_t)CHAOS_DRAW_SEED_FAULTS_MAX) + 1,
+                    sizeof s->faults[0]);
+
+    /* A leader hands over before it is removed. */
+    add_change(&rand, s, FAULT_REMOVE, "leader", notice_us / 3);
+
+    const enum fault_kind kind = rand_below(&rand, 2) == 0 ? FAULT_REMOVE : FAULT_REPLACE;
+    add_change(&rand, s, kind, "follower", 2 * notice_us);
 }
 
 void chaos_draw_calm_end(struct scenario *s)

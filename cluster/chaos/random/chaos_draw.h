@@ -42,6 +42,9 @@ struct scenario *chaos_draw_with_site(uint64_t seed, const char *profile, uint32
 void chaos_draw_insert(struct scenario *s, const struct scenario_entry *e);
 /* In one of four such scenarios, let the last faults stay until LIVE-2 has judged them. */
 void chaos_draw_lasting(uint64_t seed, struct scenario *s);
+/* During the faults of such a scenario, let a leader hand over, and remove or replace a member. Its
+ * other faults stay as they are. It must have a fault, and no `wipe`. */
+void chaos_draw_members(uint64_t seed, struct scenario *s);
 /* Let the calls of such a scenario go on after its last heal, as those of chaos_draw do. */
 void chaos_draw_calm_end(struct scenario *s);
 /* Turn some phones of such a scenario into SIP phones. Its faults stay as they are. */

@@ -457,8 +457,28 @@ static void draw_single(struct hard *h, enum proc_kind of, enum fault_kind kind)
     add(h, e, h->topology->timers.home_bound.us + beats(h, 2, 3));
 }
 
+/* The leader hands over and leaves, and its successor fails meanwhile. Then a node is removed while
+ * it is out of service, and comes back without knowing that. A node can rejoin only with a quorum,
+ * so the other fault is long over by then, even if it was put off. */
+static void draw_changes(struct hard *h)
+{
+    const uint32_t kinds = h->kinds & (KILLS | KIND(HANG));
+    add(h, entry_of(FAULT_REMOVE, "leader", ""), beats(h, 9, 10));
+    h->at_us += beats(h, 1, 2);
+    add(h, entry_of(draw_kind(h, kinds), "leader", ""), beats(h, 0, 1));
+    rest(h);
+
+    const struct proc_id voter = {(uint16_t)draw_bit(h, members_first(h->topology).voters)};
+    struct scenario_entry removal = entry_of(FAULT_REMOVE, topology_name(h->topology, voter), "");
+    removal.overlap = true;
+    add(h, entry_of(draw_kind(h, kinds), removal.target, ""), beats(h, 3, 4));
+    h->at_us += beats(h, 1, 2);
+    add(h, removal, beats(h, 5, 6));
+    rest(h);
+}
+
 /* Put the single faults ahead of the others. They are drawn last, so that a seed keeps those. */
-static void open_with_singles(struct hard *h, bool replaces)
+static void open_with_singles(struct hard *h, bool changes_members)
 {
     struct scenario *s = h->scenario;
     struct scenario_entry *others = s->faults;
@@ -477,7 +497,8 @@ static void open_with_singles(struct hard *h, bool replaces)
         }
     }
 
-    if (replaces) {
+    if (changes_members) {
+        draw_changes(h);
         add(h, entry_of(FAULT_REPLACE, draw_busy(h, PROC_NODE), ""), beats(h, 2, 3));
         h->at_us = h->end_us + chaos_draw_calm_us(&h->topology->timers);
     }
@@ -493,7 +514,7 @@ static void open_with_singles(struct hard *h, bool replaces)
 /* -- A run. -- */
 
 /* The two others of three voters keep the log while the third is empty. */
-static bool may_replace(const struct chaos_options *o)
+static bool may_change_members(const struct chaos_options *o)
 {
     return o->any_kind && members_count(members_first(o->topology).voters) >= 3;
 }
@@ -551,7 +572,7 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
         from_us = h.at_us + h.topology->timers.live_bound.us;
     }
 
-    open_with_singles(&h, may_replace(options));
+    open_with_singles(&h, may_change_members(options));
 }
 
 void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)

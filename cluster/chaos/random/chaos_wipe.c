@@ -123,10 +123,10 @@ static void add_sides_pattern(const struct topology *t, struct rand_state *rand,
     }
 }
 
-void chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
+bool chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
 {
     if (seed % CHAOS_HARD_SEED_EVERY != SEED_REST || (kinds & (NEEDED | EXCLUDED)) != NEEDED) {
-        return;
+        return false;
     }
 
     struct rand_state rand = {seed * 0x9e3779b97f4a7c15 + 3};
@@ -145,4 +145,5 @@ void chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
 
     topology_deinit(t);
     free(t);
+    return true;
 }

@@ -7,7 +7,7 @@
 
 /* In one seed of five, nodes and sides lose their disks when they crash. One node does so while an
  * old leader sleeps behind a cut, and one controller side while its partner is down. `kinds` must
- * allow crashes, hangs and cuts, and no change of members. */
-void chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s);
+ * allow crashes, hangs and cuts, and no change of members. Returns whether it is such a seed. */
+bool chaos_wipe_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s);
 
 #endif

@@ -51,11 +51,16 @@ void sim_seed_case_init(const struct sim_seed *s, uint64_t seed, struct sim_seed
         ret->drawn = chaos_draw_with_site(seed, s->profile, s->kinds);
         ret->drawn->site.islands = s->islands;
         ret->drawn->fickle_percent = CHAOS_HARD_FICKLE_PERCENT;
+
+        bool wipes = false;
         if (seed % CHAOS_HARD_SEED_EVERY == 0 && s->kinds != 0) {
             chaos_hard_add_to_seed(seed, s->kinds, ret->drawn);
         } else {
             chaos_draw_lasting(seed, ret->drawn);
-            chaos_wipe_add_to_seed(seed, s->kinds, ret->drawn);
+            wipes = chaos_wipe_add_to_seed(seed, s->kinds, ret->drawn);
+        }
+        if (s->kinds_text == NULL && !wipes && ret->drawn->faults_count > 0) {
+            chaos_draw_members(seed, ret->drawn);
         }
         if (ends_calmly(seed) && s->kinds != 0) {
             chaos_draw_calm_end(ret->drawn);

@@ -144,7 +144,8 @@ static void judge_entry(struct yaml_file *f, const struct scenario_entry *e, uin
     (void)judge_key(f, i, e->fault, "service", service, service);
     (void)judge_key(f, i, e->fault, "net", e->fault == FAULT_SLOW, false);
     (void)judge_key(f, i, e->fault, "reject", target == FAULT_TARGET_PARTS, false);
-    (void)judge_key(f, i, e->fault, "overlap", target == FAULT_TARGET_PARTS, false);
+    (void)judge_key(f, i, e->fault, "overlap",
+                    target == FAULT_TARGET_PARTS || target == FAULT_TARGET_MEMBERS, false);
     (void)judge_key(f, i, e->fault, "wipe", e->fault == FAULT_CRASH || e->fault == FAULT_POWER,
                     false);
     judge_params(f, e, i);

@@ -111,6 +111,7 @@ TEST(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults)
     for (uint64_t seed = 1; seed <= 300; seed++) {
         struct scenario *drawn = chaos_draw_with_site(seed, NULL, CHAOS_DRAW_SEED_KINDS);
         chaos_draw_lasting(seed, drawn);
+        chaos_draw_members(seed, drawn);
         struct scenario *s = printed_and_read(drawn);
         seen.srnd += strcmp(s->site.profile, "srnd") == 0;
         seen.seven_nodes += s->site.nodes == 7;
