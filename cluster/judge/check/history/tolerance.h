@@ -53,7 +53,7 @@
 #define TOLERANCE_CALM_US INT64_C(1500000)
 /* A dialled phone rings, and a key has its effect, within this time. */
 #define TOLERANCE_KEY_US INT64_C(1000000)
-/* A node that is not slowed answers a write or a read within this time. */
+/* The answer to a write or a read reaches its client at most this long after it is due. */
 #define TOLERANCE_ANSWER_US INT64_C(1000000)
 /* So much of a stream arrives. A fleet may skip a datagram without being late enough to log it. */
 #define TOLERANCE_AUDIO_PERCENT 75

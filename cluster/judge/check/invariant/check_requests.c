@@ -2,8 +2,9 @@
  * period. REG-3 asks only that their answers are right, which they also are if there are none.
  *
  * A node gives a request up after some seconds, and says that it had no quorum. One such answer may
- * be due to a disk that stalls unseen. So it breaks the rule only if the node then serves no request
- * of that kind for live_bound. */
+ * be due to a disk that stalls unseen. And where answers are slow, the workload stops waiting for
+ * those that a retry has made needless. In both cases the rule is broken only if the node then
+ * serves no request of that kind for live_bound. */
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/calm.h"
@@ -93,10 +94,10 @@ static bool is_served(const struct request *r)
 
 /* -- When an answer is due. -- */
 
-/* What became of the node's requests that were asked within a time. */
+/* What became of the requests that were asked within a time. */
 struct record {
-    bool served; /* at least one */
-    bool slow;   /* one was answered late, or given up */
+    bool served; /* at least one, by the same node */
+    bool slow;   /* one was answered late, by any node */
 };
 
 static struct record record_around(const struct requests *all, const struct request *r,
@@ -109,23 +110,33 @@ static struct record record_around(const struct requests *all, const struct requ
 
     struct record s = {false, false};
     for (; other < all->at + all->n && other->asked->at.us <= until_us; other++) {
-        if (proc_id_eq(other->node, r->node) && other->answered != NULL) {
-            s.served = s.served || is_served(other);
-            s.slow = s.slow || other->answered->at.us - other->asked->at.us > TOLERANCE_ANSWER_US;
+        if (other->answered != NULL) {
+            s.served = s.served || (proc_id_eq(other->node, r->node) && is_served(other));
+            s.slow = s.slow || other->answered->at.us - other->asked->at.us > TOLERANCE_TRANSIT_US;
         }
     }
     return s;
 }
 
-/* A node whose cluster commits slowly waits longer before it gives a request up. */
-static int64_t bound_us(const struct requests *all, const struct request *r)
+/* By then a node has answered, or given up, unless its cluster commits slowly. */
+static int64_t usual_bound_us(const struct history *h)
 {
-    const struct topology_timers *t = &all->h->topology->timers;
-    const int64_t usual_us = t->node_down_after.us * TOPOLOGY_GIVE_UP_FACTOR + TOLERANCE_ANSWER_US;
+    return h->topology->timers.node_down_after.us * TOPOLOGY_GIVE_UP_FACTOR + TOLERANCE_ANSWER_US;
+}
+
+/* Whether a request that was not served breaks the rule by itself. */
+static bool counts_alone(const struct requests *all, const struct request *r)
+{
     const int64_t at_us = r->asked->at.us;
-    const bool slow =
-        is_given_up(r) || record_around(all, r, at_us - t->live_bound.us, at_us + usual_us).slow;
-    return slow ? max(t->live_bound.us, usual_us) : usual_us;
+    const int64_t usual_us = usual_bound_us(all->h);
+    return r->answered == NULL && !record_around(all, r, at_us - usual_us, at_us + usual_us).slow;
+}
+
+static int64_t due_us(const struct requests *all, const struct request *r)
+{
+    const int64_t usual_us = usual_bound_us(all->h);
+    const int64_t long_us = max(all->h->topology->timers.live_bound.us, usual_us);
+    return r->asked->at.us + (counts_alone(all, r) ? usual_us : long_us);
 }
 
 /* -- Excuses. -- */
@@ -184,13 +195,13 @@ static bool judge_request(const struct requests *all, const struct request *r,
                           struct check_result *ret)
 {
     const int64_t at_us = r->asked->at.us;
-    const int64_t until_us = is_served(r) ? r->answered->at.us : at_us + bound_us(all, r);
+    const int64_t until_us = is_served(r) ? r->answered->at.us : due_us(all, r);
     if (!history_covers(all->h, at_us) || is_excused(all, r, until_us, &ret->cases)) {
         return false;
     }
 
     ret->cases.judged++;
-    if (is_served(r) || (is_given_up(r) && record_around(all, r, at_us, until_us).served)) {
+    if (is_served(r) || (!counts_alone(all, r) && record_around(all, r, at_us, until_us).served)) {
         return false;
     }
 

@@ -221,6 +221,20 @@ TEST(test_check_replication__a_node_may_give_a_write_up_but_not_all_for_the_boun
     }
 }
 
+TEST(test_check_replication__where_answers_are_slow_only_a_node_that_stays_silent_fails)
+{
+    for (int64_t lost = 1; lost <= 11; lost += 10) {
+        (void)writes();
+        good_run_find(EVENT_WRITE_ANSWERED, GOOD_RECORDER, ASKED - S)->at.us += 300 * GOOD_MS;
+        for (int64_t i = 0; i < lost; i++) {
+            good_run_find(EVENT_WRITE_ANSWERED, GOOD_RECORDER, ASKED + i * S)->kind =
+                EVENT_LOOKUP_ASKED;
+        }
+        assert_int_equal(judge(check_requests_live_3), lost == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        assert_true(lost == 1 || result.example.at_us == ASKED);
+    }
+}
+
 /* -- Which failure comes first. -- */
 
 TEST(test_check_replication__the_first_failure_is_the_earliest_of_raft_or_else_the_earliest)
