@@ -232,7 +232,7 @@ stops_after_last_heal() {
     sed '/name: pub/s/callmanager, //; s/ctimanager: sub2/ctimanager: pub/' "$SMALL" >site.yaml
     file 'topology: site.yaml' 'given: [{step: look_on, within: 5s, text: start}]' 'when: [{step: remove, target: sub1}]' \
         'finally: [{step: look_on, within: 15s, text: the bound passes}]'
-    run -3 play
+    run -78 play
     [[ "$output" == *"without a CTI Manager beside a CallManager"* ]]
 }
 
