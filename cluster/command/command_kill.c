@@ -7,6 +7,7 @@
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/query/label.h"
+#include "cluster/terminal/synonym.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
@@ -205,12 +206,24 @@ const struct options_spec command_kill_spec = {
     .args_max = OPTIONS_ARGS_MAX,
     .fits = check_kill};
 
+static enum fault_kind read_how(const char *name)
+{
+    const char *kind = "way to break something";
+    const struct synonym *meant = how_word != NULL ? synonym_of(how_word, NULL) : NULL;
+    if (meant != NULL && meant->fault != NULL && fault_named(how_word) == FAULT_NONE) {
+        char next[ADVICE_MAX] = "";
+        synonym_add_command(meant, name, next, sizeof next);
+        exit(outcome_error(OUTCOME_USAGE, next, "there is no %s '%s'", kind, how_word));
+    }
+    return hows[options_choice(kind, how_word, how_words + 1)];
+}
+
 static struct fault process_fault(const struct view *s, const char *name)
 {
     const struct topology *t = &s->cluster.topology;
     const struct proc_id id = topology_proc_named(t, name);
     enum service service = read_service();
-    enum fault_kind how = hows[options_choice("way to break something", how_word, how_words + 1)];
+    enum fault_kind how = read_how(name);
     outcome_need(break_possible(&s->cluster, service, how));
 
     const struct topology_proc *p = topology_proc_of(t, id);

@@ -12,6 +12,7 @@
 #include "cluster/lab/query/explain_records.h"
 #include "cluster/terminal/columns.h"
 #include "cluster/terminal/outcome.h"
+#include "cluster/terminal/synonym.h"
 #include "cluster/web/page/glossary.h"
 #include "node/base/event_values.h"
 #include "node/base/vocabulary.h"
@@ -39,7 +40,8 @@ struct search {
     struct nearest near;
 };
 
-#define GLOSSARY "glossary"
+#define GLOSSARY     "glossary"
+#define SYNONYMS_MAX 64
 
 /* Words that are in none of the code's own tables. */
 static const struct {
@@ -394,6 +396,19 @@ static void offer_links(struct search *s)
 #undef LINK
 }
 
+static void offer_synonyms(struct search *s)
+{
+    static char texts[SYNONYMS_MAX][SYNONYM_TEXT_LEN];
+    const struct synonym *row = NULL;
+    for (size_t i = 0; (row = synonym_nth(i)) != NULL; i++) {
+        ASSERT(i < SYNONYMS_MAX);
+        synonym_describe(row, texts[i]);
+        for (const char *const *word = row->words; *word != NULL; word++) {
+            offer(s, "how to do that", *word, texts[i]);
+        }
+    }
+}
+
 static void offer_everything(struct search *s)
 {
     for (unsigned k = EVENT_NONE + 1; k < EVENT_COUNT; k++) {
@@ -411,6 +426,7 @@ static void offer_everything(struct search *s)
     offer_glossary(s);
     offer_ged188(s);
     offer_json_keys(s);
+    offer_synonyms(s);
 }
 
 void explain_all(void (*each)(const char *kind, const char *word, const char *text))

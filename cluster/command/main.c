@@ -1,13 +1,17 @@
 #include "cluster/command/command.h"
+#include "cluster/command/explain.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/output.h"
+#include "cluster/terminal/synonym.h"
 #include "cluster/terminal/text.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/runtime/os/cleanup.h"
 #include "node/runtime/os/std_fds.h"
 
+#include <ctype.h>
 #include <locale.h>
 #include <signal.h>
 #include <stdio.h>
@@ -27,30 +31,6 @@ struct entry {
 static const struct entry commands[] = {COMMAND_LIST(COMMAND_ROW)};
 #define COMMANDS_N (sizeof commands / sizeof commands[0])
 
-/* Words that users mistake for commands. The nearest name would mislead them: `slow` for `stop`. */
-struct guess {
-    const char *word;
-    const char *command;
-    const char *argument; /* shown if the user typed none; NULL: the command takes none */
-    const char *options;
-};
-
-static const struct guess guesses[] = {{"stop", "kill", "TARGET", " --how stop"},
-                                       {"crash", "kill", "TARGET", ""},
-                                       {"hang", "kill", "TARGET", " --how hang"},
-                                       {"pause", "kill", "TARGET", " --how hang"},
-                                       {"destroy", "down", NULL, " --destroy"},
-                                       {"lesson", "open --sim", NULL, ""},
-                                       {"cut", "partition", "A / B", ""},
-                                       {"undo", "heal", NULL, ""},
-                                       {"run", "scenario run", "NAME", ""},
-                                       {"show", "scenario show", "NAME", ""},
-                                       {"list", "scenario list", NULL, ""},
-                                       {"demo", "scenario run subscriber-fails", NULL, ""},
-                                       {"new", "topology new", "site.yaml", ""},
-                                       {"init", "topology new", "site.yaml", ""},
-                                       {"ps", "status", NULL, ""}};
-
 #define USAGE_ROW(word, needs, text) fprintf(out, "  %-14s %s\n", #word, text);
 #define USAGE_GROUP(X, list, heading) \
     fputs("\n" heading ":\n", out);   \
@@ -64,6 +44,12 @@ static void usage(FILE *out)
     COMMAND_GROUPS(USAGE_GROUP, USAGE_ROW)
 
     char typed[ADVICE_MAX];
+    fputs(
+        advice_typed("\nLearn Raft (docs/replication.md):\n"
+                     "  The course:    rehome open --sim      or docs/classroom.html in a browser\n"
+                     "  An exercise:   rehome scenario run ./FILE.yaml --backend sim\n",
+                     typed),
+        out);
     fprintf(out, "\n`rehome COMMAND --help` says what a command takes.\nnext:  %s\n",
             advice_typed("rehome up      rehome scenario list", typed));
 }
@@ -75,41 +61,105 @@ static void close_view(void)
     cluster_view_close(&view);
 }
 
-static int offer_guess(const struct guess *g, const char *typed_or_null)
-{
-    const bool has_argument = typed_or_null != NULL && typed_or_null[0] != '-';
-    char next[ADVICE_MAX];
-    snprintf(next, sizeof next, "rehome %s", g->command);
-    if (g->argument != NULL) {
-        (void)advice_add(next, sizeof next, has_argument ? typed_or_null : g->argument);
-    }
-    text_add(next, sizeof next, "%s", g->options);
+/* -- A word that is no command. -- */
 
-    /* Without a target, `stop` may as well mean the whole cluster. */
-    if (!has_argument && strcmp(g->word, "stop") == 0) {
-        text_add(next, sizeof next, "      rehome down");
+#define NEXT_GAP "      "
+
+/* Whether the usage of a command has the word, as `rehome raft` has `promote`. */
+static bool takes_word(const struct entry *command, const char *word)
+{
+    const char *at = command->spec->args_doc;
+    while (at != NULL && *at != '\0') {
+        const size_t length = strcspn(at, " |[]\n");
+        if (islower((unsigned char)*at) && length == strlen(word) &&
+            memcmp(at, word, length) == 0) {
+            return true;
+        }
+        at += max(length, (size_t)1);
     }
-    return outcome_error(OUTCOME_USAGE, next, "there is no command '%s'", g->word);
+    return false;
+}
+
+/* The first example that has the word, or else the command's help. */
+static void add_example(const struct entry *command, const char *word, char next[ADVICE_MAX])
+{
+    const char *found = strstr(command->spec->examples, word);
+    if (found == NULL) {
+        text_add(next, ADVICE_MAX, "rehome %s --help", command->word);
+        return;
+    }
+
+    while (found > command->spec->examples && found[-1] != '\n') {
+        found--;
+    }
+    text_add(next, ADVICE_MAX, "%.*s", (int)strcspn(found, "\n"), found);
+}
+
+/* The commands that do what the word says; each follows a gap. */
+static void add_meant(const char *word, const char *argument_or_null, char next[ADVICE_MAX])
+{
+    for (const struct synonym *s = NULL; (s = synonym_of(word, s)) != NULL;) {
+        /* `stop sub2` does not mean the whole cluster. */
+        const bool is_less = next[0] != '\0' && argument_or_null != NULL && s->argument == NULL;
+        if (s->command != NULL && !is_less) {
+            text_add(next, ADVICE_MAX, NEXT_GAP);
+            synonym_add_command(s, argument_or_null, next, ADVICE_MAX);
+        }
+    }
+
+    for (const struct entry *c = commands; c < commands + COMMANDS_N; c++) {
+        char named[NEAREST_LEN];
+        snprintf(named, sizeof named, "rehome %s", c->word);
+        if (takes_word(c, word) && strstr(next, named) == NULL) {
+            text_add(next, ADVICE_MAX, NEXT_GAP);
+            add_example(c, word, next);
+        }
+    }
+}
+
+/* The names are short, so two wrong letters often make another word: `read` is no typo of `heal`,
+ * nor `lock` of `clock`. NULL: the word is no typo, and no beginning, of a command. */
+static const char *mistyped(const char *word)
+{
+    struct nearest near = nearest_to(word);
+    for (const struct entry *c = commands; c < commands + COMMANDS_N; c++) {
+        if (strlen(word) >= 3 && strncmp(c->word, word, strlen(word)) == 0) {
+            return c->word;
+        }
+        if (tolower((unsigned char)word[0]) == c->word[0]) {
+            nearest_offer(&near, c->word);
+        }
+    }
+    return near.distance <= (strlen(word) > 5 ? 2 : 1) ? near.best : NULL;
 }
 
 static int refuse_command(const char *word, const char *argument_or_null)
 {
-    for (size_t i = 0; i < sizeof guesses / sizeof guesses[0]; i++) {
-        if (strcmp(guesses[i].word, word) == 0) {
-            return offer_guess(&guesses[i], argument_or_null);
-        }
+    const bool has_argument = argument_or_null != NULL && argument_or_null[0] != '-';
+    char next[ADVICE_MAX] = "";
+    add_meant(word, has_argument ? argument_or_null : NULL, next);
+    if (next[0] != '\0') {
+        return outcome_error(OUTCOME_USAGE, next + strlen(NEXT_GAP), "there is no command '%s'",
+                             word);
     }
 
-    struct nearest near = nearest_to(word);
-    for (size_t i = 0; i < COMMANDS_N; i++) {
-        nearest_offer(&near, commands[i].word);
+    if (mistyped(word) != NULL) {
+        return outcome_error(OUTCOME_USAGE, "rehome --help",
+                             "there is no command '%s'; the nearest is '%s'", word, mistyped(word));
     }
-    if (nearest_likely(&near) == NULL) {
-        return outcome_error(OUTCOME_USAGE, "rehome --help", "there is no command '%s'", word);
+
+    struct explain_found found[EXPLAIN_FOUND_MAX];
+    struct nearest near;
+    if (explain_find(word, found, &near) > 0) {
+        text_add(next, sizeof next, "rehome explain");
+        (void)advice_add(next, sizeof next, word);
+        text_add(next, sizeof next, NEXT_GAP);
     }
-    return outcome_error(OUTCOME_USAGE, "rehome --help",
-                         "there is no command '%s'; the nearest is '%s'", word, near.best);
+    text_add(next, sizeof next, "rehome --help");
+    return outcome_error(OUTCOME_USAGE, next, "there is no command '%s'", word);
 }
+
+/* -- The command. -- */
 
 /* NULL: there is no such command. */
 static const struct entry *command_named(const char *word)

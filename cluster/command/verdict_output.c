@@ -5,6 +5,7 @@
 #include "cluster/chaos/verdict/junit.h"
 #include "cluster/judge/figures/timings.h"
 #include "cluster/lab/query/label.h"
+#include "cluster/terminal/synonym.h"
 #include "cluster/terminal/table.h"
 #include "node/base/nearest.h"
 
@@ -77,7 +78,8 @@ uint32_t verdict_output_kinds(const char *text, const char *example)
             nearest_offer(&near, fault_word(k));
         }
         if (fault_named(word) == FAULT_NONE) {
-            snprintf(next, sizeof next, "%s %s", example, near.best);
+            snprintf(next, sizeof next, "%s %s", example,
+                     synonym_fault(word) != NULL ? synonym_fault(word) : near.best);
             exit(outcome_error(OUTCOME_USAGE, next, "there is no fault '%s'; there are %s", word,
                                &known[2]));
         }

@@ -9,6 +9,7 @@ rehome_library(terminal
         question.c
         screen.c
         spreadsheet.c
+        synonym.c
         table.c
         tick.c
         wrap.c

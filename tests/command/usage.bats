@@ -343,6 +343,58 @@ sweep list|sweep --help
 END
 }
 
+@test "the guesses of a user of etcdctl, Docker or Jepsen lead to the command that does that, or to none" {
+    local wrong=0
+    while IFS='|' read -r typed meant; do
+        # shellcheck disable=SC2086
+        run -64 "$REHOME" $typed
+        [[ "${lines[0]}" == *"no command '${typed%% *}'" && "${lines[1]}" =~ "next:  "[^\ ]*"rehome $meant" ]] ||
+            { echo "$typed: $output" && wrong=1; }
+    done < <(grep -v '^#' "$BATS_TEST_DIRNAME/guesses.txt")
+    [ "$wrong" = 0 ]
+}
+
+@test "a hint names only commands, options, faults and steps that exist, and explain gives the same" {
+    local text words known
+    known=$("$REHOME" explain)
+    while read -r text; do
+        if [[ "$text" =~ ^rehome\ ([^\;]*) ]]; then
+            read -ra words <<<"${BASH_REMATCH[1]}"
+            run -0 "$REHOME" "${words[0]}" --help
+            for word in "${words[@]:1}"; do
+                [[ ! "$word" =~ ^-*[a-z][a-z-]+$ || "$output" == *"$word"* ]]
+            done
+        fi
+        [[ ! "$text" =~ faults,\ ([a-z_]+) ]] || grep -qx "${BASH_REMATCH[1]} (way to break)" <<<"$known"
+        [[ ! "$text" =~ step:\ ([a-z_]+) ]] || grep -qx "${BASH_REMATCH[1]} (step of a scenario)" <<<"$known"
+    done < <("$REHOME" explain --json | jq -r '[.words[] | select(.kind == "how to do that").text] | unique[]')
+
+    run -0 "$REHOME" explain put
+    [[ "$output" == *"rehome forward NUMBER TO; in a scenario, {step: write}"* ]]
+}
+
+@test "another tool's word for a fault or a step gets rehome's word, and is not accepted" {
+    cd "$BATS_TEST_TMPDIR"
+    run -64 "$REHOME" chaos --backend sim --faults crash,pause
+    [[ "$output" == *"next: "*"--faults hang" ]]
+
+    hints() {
+        printf '%s\n' "${@:2}" >own.yaml
+        run -78 "$REHOME" sim --scenario ./own.yaml
+        [[ "$output" == *"^ write \`$1\`"* ]]
+    }
+    hints write 'servers: 3' 'when: [{step: put, target: S1}]'
+    hints "break, how: hang" 'servers: 3' 'when: [{step: pause, target: S1}]'
+    hints hang 'servers: 3' 'when: [{step: break, target: S1, how: pause}]'
+    hints look_on 'name: own' 'title: Own' 'then: [{step: sleep, within: 1s}]'
+    hints crash 'faults: [{at: 0s, for: 1s, fault: kill, target: sub1}]'
+}
+
+@test "--help leads to the course and to exercises" {
+    run -0 "$REHOME" --help
+    [[ "$output" == *"The course: "*"open --sim"*"An exercise: "*"scenario run"* ]]
+}
+
 @test "an argument that is too long is refused, and not cut" {
     cd "$BATS_TEST_TMPDIR"
     digits=123456789012345678901234

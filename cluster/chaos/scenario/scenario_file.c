@@ -565,9 +565,12 @@ static bool may_omit_frame(struct yaml_file *f)
 
 static enum err read_fields(struct yaml_file *f, bool is_short, void **ret_data)
 {
+    scenario_steps_judge_words(f);
+    if (f->faults > 0) {
+        return ERR_INVALID;
+    }
     if (is_short) {
-        scenario_steps_judge_words(f);
-        return f->faults == 0 ? yaml_schema_read(f, &short_schema, ret_data) : ERR_INVALID;
+        return yaml_schema_read(f, &short_schema, ret_data);
     }
 
     /* It may be a short file with a misspelt key. The keys that it then lacks would mislead. */

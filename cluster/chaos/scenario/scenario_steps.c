@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/target.h"
+#include "cluster/terminal/synonym.h"
 #include "cluster/terminal/text.h"
 #include "node/base/design.h"
 #include "node/base/number.h"
@@ -430,25 +431,49 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
     }
 }
 
-void scenario_steps_judge_words(struct yaml_file *f)
+static bool is_among(const char *word, const cyaml_strval_t *words, uint32_t n)
 {
-    static const char *const others[][2] = {
-        {"crash", "write `break`"},    {"kill", "write `break`"},   {"stop", "write `break`"},
-        {"partition", "write `cut`"},  {"isolate", "write `cut`"},  {"start", "write `heal`"},
-        {"elect", "write `time_out`"}, {"wait", "write `look_on`"}, {"sleep", "write `look_on`"}};
+    while (n > 0 && strcmp(words[n - 1].str, word) != 0) {
+        n--;
+    }
+    return n > 0;
+}
 
-    const yaml_node_t *list = yaml_file_at(f, "when");
-    if (list->type != YAML_SEQUENCE_NODE) {
+static void judge_word(struct yaml_file *f, const char *list, uint32_t i, const char *key)
+{
+    const yaml_node_t *at = yaml_file_at(f, "%s[%u].%s", list, i, key);
+    const char *word = yaml_file_scalar(at);
+    const bool is_step = strcmp(key, "step") == 0;
+    const char *meant = is_step ? synonym_step(word) : synonym_fault(word);
+    const bool is_known =
+        is_step ? is_among(word, step_words, COUNT(step_words)) : fault_named(word) != FAULT_NONE;
+
+    if (meant == NULL || is_known ||
+        (strcmp(key, "how") == 0 && !is_among(meant, how_words, COUNT(how_words)))) {
         return;
     }
 
-    const ptrdiff_t n = list->data.sequence.items.top - list->data.sequence.items.start;
-    for (uint32_t i = 0; i < n; i++) {
-        const yaml_node_t *at = yaml_file_at(f, "when[%u].step", i);
-        for (size_t k = 0; k < COUNT(others); k++) {
-            if (strcmp(yaml_file_scalar(at), others[k][0]) == 0) {
-                yaml_file_complain(f, at, others[k][1], "there is no step '%s'", others[k][0]);
-            }
+    char hint[SYNONYM_TEXT_LEN];
+    snprintf(hint, sizeof hint, "write `%s`", meant);
+    yaml_file_complain(f, at, hint, "there is no %s '%s'", is_step ? "step" : "fault", word);
+}
+
+void scenario_steps_judge_words(struct yaml_file *f)
+{
+    static const char *const lists[] = {"given",   "when",     "then",  "finally",
+                                        "actions", "triggers", "faults"};
+
+    for (size_t k = 0; k < COUNT(lists); k++) {
+        const yaml_node_t *list = yaml_file_at(f, "%s", lists[k]);
+        if (list->type != YAML_SEQUENCE_NODE) {
+            continue;
+        }
+
+        const ptrdiff_t n = list->data.sequence.items.top - list->data.sequence.items.start;
+        for (uint32_t i = 0; i < n; i++) {
+            judge_word(f, lists[k], i, "step");
+            judge_word(f, lists[k], i, "how");
+            judge_word(f, lists[k], i, "fault");
         }
     }
 }

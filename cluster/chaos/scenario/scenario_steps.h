@@ -18,7 +18,7 @@ struct scenario_steps_needs {
     bool cuts, simulation;
 };
 
-/* Complain about steps under `when` that have the usual word for a step of another name. Call it
+/* Complain about the usual word for a step or a fault of another name (synonym.h). Call it
  * before the schema, which could only suggest a similar spelling. */
 void scenario_steps_judge_words(struct yaml_file *f);
 /* Complain about errors that the schema cannot express. */
