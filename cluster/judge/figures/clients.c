@@ -301,6 +301,17 @@ void clients_take(struct clients *all, const struct site_state *s, const struct 
     }
 }
 
+void clients_forget(struct clients *all, int64_t from_us)
+{
+    for (struct clients_one *c = all->at; c < all->at + all->n; c++) {
+        c->absences = c->stranded;
+        c->absence = 0;
+        c->longest_us = TIMINGS_NONE;
+        c->lost_us = from_us;
+    }
+    all->absences_n = 0;
+}
+
 void clients_deinit(struct clients *all)
 {
     free(all->at);

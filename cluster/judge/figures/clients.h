@@ -57,6 +57,8 @@ struct clients {
 
 /* After the state has taken the event. */
 void clients_take(struct clients *all, const struct site_state *s, const struct event *e);
+/* Forget the absences so far. One that lasts counts from `from_us`. */
+void clients_forget(struct clients *all, int64_t from_us);
 void clients_deinit(struct clients *all);
 /* The longest absence that ended; TIMINGS_NONE if none did. */
 int64_t clients_longest(const struct clients *all);

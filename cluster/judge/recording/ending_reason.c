@@ -87,8 +87,9 @@ static const struct site_fault *last_fault(const struct telling *t, uint64_t pro
 static void add_time(struct telling *t, int64_t at_us)
 {
     char time[PAGE_TIME_LEN];
+    const char *since = t->h->rehearsed_us != 0 ? "after the cluster's start" : "into the run";
     json_text_add(t->text, " %s %s", page_time(at_us - t->h->begin_us, time),
-                  t->j->run.trimmed != NULL ? "after the last trim" : "into the run");
+                  t->j->run.trimmed != NULL ? "after the last trim" : since);
 }
 
 /* ", 412 ms after sub1 was killed"; nothing for NULL. */

@@ -65,10 +65,28 @@ static int64_t illegal_read(const struct pieces *p)
     return request;
 }
 
+static void count_earlier(const struct history *piece, uint64_t by_class[LEDGER_CLASSES])
+{
+    for (size_t i = 0; i < piece->ledger->entries_n; i++) {
+        const struct ledger_entry *e = &piece->ledger->entries[i];
+        by_class[e->found] += ledger_list_is_earlier(piece, e);
+    }
+}
+
+static struct ledger without(struct ledger ledger, const uint64_t by_class[LEDGER_CLASSES])
+{
+    for (enum ledger_class c = 0; c < LEDGER_CLASSES; c++) {
+        ledger.by_class[c] -= by_class[c];
+        ledger.calls -= c != LEDGER_LEFT_OUT ? by_class[c] : 0;
+    }
+    return ledger;
+}
+
 /* Judge all pieces, and keep of each what the figures and the report need. */
 static enum err take_pieces(struct judged *j, struct pieces *p)
 {
     const struct run_outline *s = p->whole;
+    uint64_t earlier[LEDGER_CLASSES] = {0};
     run_figures_init(&j->figures, &s->outline.history);
 
     while (pieces_remain(p)) {
@@ -77,13 +95,14 @@ static enum err take_pieces(struct judged *j, struct pieces *p)
         run_figures_take(&j->figures, &p->piece.history);
         ledger_list_add(&j->wrong, &p->piece, p->piece.history.ledger, true);
         ledger_list_add(&j->explained, &p->piece, p->piece.history.ledger, false);
+        count_earlier(&p->piece.history, earlier);
     }
 
     struct leg_reader reader = {s, &j->figures};
     TRY(run_tables_legs(s->db, s->blank.topology, &s->survey.lives, NULL, take_leg, &reader));
     run_figures_finish(&j->figures);
     j->outage = unhealed_outage_find(&p->piece.history);
-    j->ledger = p->sum;
+    j->ledger = without(p->sum, earlier);
     j->pieces_n = p->n;
     return ERR_OK;
 }
@@ -559,14 +578,16 @@ static json_t *partition_json(const struct judged *j)
     return o;
 }
 
-/* The verdict covers from..until; the run has its detail, and the figures, since `detail_from`. */
-static json_t *span_json(const struct load *run)
+/* The verdict covers from..until; the run has its detail since `detail_from`. */
+static json_t *span_json(const struct judged *j)
 {
+    const struct load *run = &j->run;
     const struct history *h = &run->history;
     json_t *o = json_pack("{s:b}", "trimmed", run->trimmed != NULL);
 
     set_time(o, "from", run, run->trimmed != NULL ? run->trimmed->began_us : h->begin_us);
     set_time(o, "detail_from", run, h->begin_us);
+    set_time(o, "figures_from", run, j->figures.begin_us);
     set_time(o, "until", run, h->end_us);
     return o;
 }
@@ -602,7 +623,7 @@ json_t *judged_json(const struct judged *j, const char *run, const char *report)
 
     json_object_set_new(o, "ending", ending_json(j));
     json_object_set_new(o, "checks", checks_json(j));
-    json_object_set_new(o, "span", span_json(&j->run));
+    json_object_set_new(o, "span", span_json(j));
     json_object_set_new(o, "clock_margin_us", json_integer(j->figures.clock_margin_us));
     json_object_set_new(o, "timings", timings_json(&j->timings));
     json_object_set_new(o, "replication", replication_json(j));

@@ -25,7 +25,7 @@ struct judged {
     struct timings timings;
     struct run_figures figures;
     struct unhealed_outage outage;
-    struct ledger ledger; /* only its counts */
+    struct ledger ledger; /* only its counts, without those of ledger_list_is_earlier */
     struct ledger_list wrong, explained;
     json_t *programs; /* as run_programs.h has them; NULL: none */
     json_t *errors;   /* as runfile_errors */

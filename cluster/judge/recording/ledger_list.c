@@ -40,6 +40,28 @@ static void insert(struct ledger_list *list, const struct load *piece, const str
     }
 }
 
+bool ledger_list_is_earlier(const struct history *h, const struct ledger_entry *e)
+{
+    const bool is_damaged = e->found == LEDGER_TRUNCATED || e->found == LEDGER_SPLIT;
+    if (h->rehearsed_us == 0 || (e->found >= LEDGER_LOST && e->found != LEDGER_LEFT_OUT)) {
+        return false;
+    }
+
+    /* A fault shows in the rows that it has cut short. */
+    const bool by_cuts = is_damaged && e->partials_n > 0;
+    if (!by_cuts && e->leg != UINT32_MAX) {
+        return !h->legs[e->leg].open && h->legs[e->leg].end_us < h->rehearsed_us;
+    }
+
+    for (uint32_t i = 0; i < e->rows_n; i++) {
+        const struct history_row *row = &h->rows[e->rows[i]];
+        if (row->at_us >= h->rehearsed_us && (row->partial || !by_cuts)) {
+            return false;
+        }
+    }
+    return e->rows_n > 0 || (e->lost != NULL && e->lost->at.us < h->rehearsed_us);
+}
+
 void ledger_list_add(struct ledger_list *list, const struct load *piece,
                      const struct ledger *ledger, bool wrong)
 {
@@ -49,7 +71,8 @@ void ledger_list_add(struct ledger_list *list, const struct load *piece,
 
     for (size_t i = 0; i < ledger->entries_n; i++) {
         const enum ledger_class found = ledger->entries[i].found;
-        if (found != LEDGER_OK && found != LEDGER_LEFT_OUT && (found >= LEDGER_LOST) == wrong) {
+        if (found != LEDGER_OK && found != LEDGER_LEFT_OUT && (found >= LEDGER_LOST) == wrong &&
+            !ledger_list_is_earlier(&piece->history, &ledger->entries[i])) {
             insert(list, piece, &ledger->entries[i]);
         }
     }

@@ -34,7 +34,12 @@ struct ledger_list {
     uint64_t all_n; /* with those beyond the limit */
 };
 
-/* Add the entries of a piece's ledger that are wrong, or else those that a fault explains. */
+/* Whether a sound entry belongs to the time before the run's scenario, on a cluster that was up
+ * before. For example, a leg that an earlier fault has cut short does, although its talk goes on.
+ * A wrong entry never does, because it fails a standard check, and those cover the whole time. */
+bool ledger_list_is_earlier(const struct history *h, const struct ledger_entry *e);
+/* Add the entries of a piece's ledger that are wrong, or else those that a fault of the run
+ * explains. */
 void ledger_list_add(struct ledger_list *list, const struct load *piece,
                      const struct ledger *ledger, bool wrong);
 void ledger_list_free(struct ledger_list *list);

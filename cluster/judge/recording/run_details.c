@@ -2,9 +2,10 @@
 
 #include "node/base/memory.h"
 
-void run_details_init(struct run_details *d, const struct topology *topology)
+void run_details_init(struct run_details *d, const struct topology *topology, int64_t from_us)
 {
     memset(d, 0, sizeof *d);
+    d->from_us = from_us;
     d->devices_n = topology_devices(topology);
     if (topology->sip_n > 0) {
         d->sip = memory_new((size_t)d->devices_n + 1, sizeof d->sip[0]);
@@ -62,8 +63,8 @@ static void take_sip(struct run_details_sip *s, const struct event *e)
 
 void run_details_take(struct run_details *d, const struct event *e)
 {
-    const bool echo = node_deaths_is_echo(&d->deaths, e);
-    if (is_key_moment(e) && !echo && d->moments_n++ < RUN_DETAILS_MOMENTS_MAX) {
+    const bool is_news = !node_deaths_is_echo(&d->deaths, e) && e->at.us >= d->from_us;
+    if (is_key_moment(e) && is_news && d->moments_n++ < RUN_DETAILS_MOMENTS_MAX) {
         d->moments[d->moments_n - 1] = *e;
     }
     if (d->sip != NULL && e->device.v <= d->devices_n) {
@@ -71,9 +72,8 @@ void run_details_take(struct run_details *d, const struct event *e)
     }
 }
 
-void run_details_take_leg(struct run_details *d, const struct history_leg *leg)
+void run_details_take_leg(struct run_details *d, const struct history_leg *leg, bool touched)
 {
-    const bool touched = leg->preserved || leg->reason == REASON_DROPPED_IN_SETUP;
     if (touched && d->touched_n++ < RUN_DETAILS_TOUCHED_MAX) {
         d->touched[d->touched_n - 1] = *leg;
     }

@@ -27,13 +27,15 @@ struct run_details {
     struct node_deaths deaths;
     struct run_details_sip *sip; /* by device.v; NULL if the site has no SIP device */
     uint32_t devices_n;
+    int64_t from_us;
 };
 
-void run_details_init(struct run_details *d, const struct topology *topology);
+/* No moment before `from_us` is listed. */
+void run_details_init(struct run_details *d, const struct topology *topology, int64_t from_us);
 /* All zero is fine. */
 void run_details_deinit(struct run_details *d);
 void run_details_take(struct run_details *d, const struct event *e);
-void run_details_take_leg(struct run_details *d, const struct history_leg *leg);
+void run_details_take_leg(struct run_details *d, const struct history_leg *leg, bool touched);
 /* After the last leg: sort the times. */
 void run_details_finish(struct run_details *d);
 

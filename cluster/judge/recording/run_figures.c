@@ -111,6 +111,7 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
 {
     const int64_t from_us = max(outline->rehearsed_us, outline->part.cut_us);
     memset(f, 0, sizeof *f);
+    f->begin_us = max(outline->rehearsed_us, outline->begin_us);
     f->end_us = outages_run_end_us(outline);
     f->rehearsed_us = outline->rehearsed_us;
     f->next_us = INT64_MIN;
@@ -124,7 +125,8 @@ void run_figures_init(struct run_figures *f, const struct history *outline)
     find_stalls(&f->effects.stalls, outline);
     tradeoff_init(&f->counter, outline->topology, from_us);
     replication_init(&f->replication);
-    run_details_init(&f->details, outline->topology);
+    run_details_init(&f->details, outline->topology, f->rehearsed_us);
+    f->preserved_us = memory_new(f->details.devices_n + 1, sizeof f->preserved_us[0]);
     add_sample(f, outline->begin_us);
 
     if (raft_only(outline->topology)) {
@@ -162,6 +164,19 @@ static void take_client(struct run_figures *f, const struct event *e)
     }
 }
 
+/* What an event before the scenario has cost belongs to an earlier fault. */
+static void disown(struct run_figures *f, const struct event *e)
+{
+    const bool preserves = e->kind == EVENT_CALL_PRESERVED ||
+                           (e->kind == EVENT_DEVICE_LOST && event_device_lost_in_call(e));
+    if (preserves && e->device.v <= f->details.devices_n) {
+        f->preserved_us[e->device.v] = e->at.us;
+    }
+    if (f->clients.absences_n > 0) {
+        clients_forget(&f->clients, f->rehearsed_us);
+    }
+}
+
 static void take_event(struct run_figures *f, const struct event *e)
 {
     if (e->at.us >= f->resume_us) {
@@ -185,6 +200,9 @@ static void take_event(struct run_figures *f, const struct event *e)
     take_client(f, e);
     note_election(f, e);
     replication_take(&f->replication, &f->effects.state, e);
+    if (e->at.us < f->rehearsed_us) {
+        disown(f, e);
+    }
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
         add_sample(f, e->at.us);
@@ -208,16 +226,20 @@ void run_figures_take(struct run_figures *f, const struct history *piece)
     f->preserved += sip_history_legs(piece, f->rehearsed_us).preserved;
     f->next_us = piece->end_us + 1;
     f->clock_margin_us = max(f->clock_margin_us, history_clock_margin_us(piece));
-    f->media_gap_us = max(f->media_gap_us, check_call_gaps(piece).longest_us);
+    f->media_gap_us = max(f->media_gap_us, check_call_gaps(piece, f->rehearsed_us).longest_us);
 }
 
 void run_figures_take_leg(struct run_figures *f, const struct history_leg *leg)
 {
-    run_details_take_leg(&f->details, leg);
-    if (leg->open || leg->end_us >= f->rehearsed_us) {
-        f->preserved += leg->preserved;
-        f->dropped_in_setup += leg->reason == REASON_DROPPED_IN_SETUP;
-    }
+    const bool is_own = leg->open || leg->end_us >= f->rehearsed_us;
+    const bool was_preserved =
+        leg->device.v <= f->details.devices_n && f->preserved_us[leg->device.v] > leg->begin_us;
+    const bool preserved = is_own && leg->preserved && !was_preserved;
+    const bool dropped = is_own && leg->reason == REASON_DROPPED_IN_SETUP;
+
+    f->preserved += preserved;
+    f->dropped_in_setup += dropped;
+    run_details_take_leg(&f->details, leg, preserved || dropped);
 }
 
 /* Commits, writes and reads cover the same span. A handover is no fault, but a client waits for it
@@ -268,6 +290,8 @@ void run_figures_free(struct run_figures *f)
     run_details_deinit(&f->details);
     free(f->samples);
     f->samples = NULL;
+    free(f->preserved_us);
+    f->preserved_us = NULL;
     free(f->story);
     f->story = NULL;
 }

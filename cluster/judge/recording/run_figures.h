@@ -24,7 +24,9 @@ struct run_sample {
 };
 
 struct run_figures {
-    int64_t end_us; /* as outages_run_end_us */
+    /* The span of the figures. It begins with the run, or with its scenario if the cluster was up
+     * before. It ends as outages_run_end_us. */
+    int64_t begin_us, end_us;
     struct effects effects;
     struct stalls_sum stalls; /* since the first fault */
     struct clients clients;
@@ -56,6 +58,7 @@ struct run_figures {
     size_t samples_room;
     int64_t rehearsed_us, next_us; /* the events before next_us were taken */
     int64_t resume_us;             /* the cut of a trimmed run, until the events have reached it */
+    int64_t *preserved_us; /* by device.v: when its call was last preserved before the span */
 };
 
 /* `outline` is that of the whole run (run_outline.h), and its topology is borrowed. */

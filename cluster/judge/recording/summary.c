@@ -1,7 +1,6 @@
 #include "cluster/judge/recording/summary.h"
 
 #include "cluster/judge/check/history/expected_service.h"
-#include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/page_time.h"
@@ -113,15 +112,16 @@ static void add_returned(struct summary *s, const struct history *h, uint64_t pr
 
 static void add_wiped(struct summary *s, const struct history *h)
 {
-    uint64_t whole = 0, old = 0;
-    for (size_t i = 0; i < h->events_n; i++) {
+    uint64_t any = 0, whole = 0, old = 0;
+    for (size_t i = history_from(h, h->rehearsed_us); i < h->events_n; i++) {
+        any |= wiped_is_loss(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
         whole |= wiped_is_start(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
         old |= wiped_is_old_start(&h->events[i]) ? proc_set_of(h->events[i].proc) : 0;
     }
 
     add_returned(s, h, whole & ~old, "an empty disk", "empty disks");
     add_returned(s, h, old, "an old disk", "old disks");
-    add_returned(s, h, outages_wiped(h) & ~whole, "an incomplete disk", "incomplete disks");
+    add_returned(s, h, any & ~whole, "an incomplete disk", "incomplete disks");
 }
 
 static void add_eras(struct summary *s, uint32_t eras)

@@ -23,7 +23,7 @@
 
 int64_t chart_origin(const struct judged *j)
 {
-    return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->run.history.begin_us;
+    return j->timings.fault_at != TIMINGS_NONE ? j->timings.fault_at : j->figures.begin_us;
 }
 
 const char *chart_colour(struct proc_id node)
@@ -385,7 +385,7 @@ static void draw_outages(FILE *f, const struct judged *j, struct plot_span s, ui
         int width = plot_x(s, o->until) - x;
         /* Every process stops at the end of the run; that is no outage. */
         bool at_end = x == PLOT_LEFT + PLOT_COLUMNS;
-        if (o->proc.v != v || at_end || x + width < *drawn) {
+        if (o->proc.v != v || o->until < s.from || at_end || x + width < *drawn) {
             continue;
         }
 
@@ -418,7 +418,7 @@ static void draw_outages(FILE *f, const struct judged *j, struct plot_span s, ui
 void chart_processes(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
-    struct plot_span s = {h->begin_us, h->end_us};
+    struct plot_span s = {j->figures.begin_us, h->end_us};
     int rows = (int)h->topology->procs_n;
 
     fprintf(

@@ -45,7 +45,8 @@ static void head(FILE *f, const struct judged *j)
     page_text(f, title_of(j));
     fputs("</h1><p class=about>", f);
 
-    stamp_text(h->begin_us + wall_offset(&j->run.wall, h->begin_us), STAMP_US, stamp);
+    const int64_t begin_us = j->figures.begin_us;
+    stamp_text(begin_us + wall_offset(&j->run.wall, begin_us), STAMP_US, stamp);
     /* Cut the stamp to "2026-11-23 20:15:00". */
     stamp[19] = '\0';
     stamp[10] = ' ';
@@ -53,7 +54,11 @@ static void head(FILE *f, const struct judged *j)
         page_printf(f, "%u phones, gateways and dialled numbers · ", topology_devices(h->topology));
     }
     page_printf(f, "profile %s · seed %llu · %s UTC · %s", h->topology->timers.profile,
-                (unsigned long long)j->seed, stamp, page_time(h->end_us - h->begin_us, length));
+                (unsigned long long)j->seed, stamp, page_time(h->end_us - begin_us, length));
+    if (begin_us > h->begin_us) {
+        page_printf(f, " · the standard checks also cover the %s before",
+                    page_time(begin_us - h->begin_us, length));
+    }
     fputs("</p>", f);
 }
 
@@ -61,7 +66,7 @@ static void timeline(FILE *f, const struct judged *j)
 {
     const struct history *h = &j->run.history;
     page_fragment(f, "timeline");
-    chart_phones(f, j, (struct plot_span){h->begin_us, h->end_us}, chart_origin(j));
+    chart_phones(f, j, (struct plot_span){j->figures.begin_us, h->end_us}, chart_origin(j));
     fputs("</section>", f);
 }
 
@@ -145,7 +150,6 @@ static const char *why_legless(const struct ledger_list_entry *e)
 
 static void ledger_row(FILE *f, const struct judged *j, const struct ledger_list_entry *e)
 {
-    const struct history *h = &j->run.history;
     char at[PAGE_TIME_LEN], length[PAGE_TIME_LEN];
     fprintf(f, "<tr><td><span class=\"pill %s\">%s</span><td>",
             is_wrong(e->found) ? "fail" : "inconclusive", ledger_class_text(e->found));
@@ -158,7 +162,8 @@ static void ledger_row(FILE *f, const struct judged *j, const struct ledger_list
             page_text(f, leg->number);
         }
         fprintf(f, "<td><code>%016llx</code><td class=n>", (unsigned long long)leg->call.v);
-        page_text(f, page_time(leg->begin_us - h->begin_us, at));
+        const int64_t began_us = leg->begin_us - j->figures.begin_us;
+        page_printf(f, "%s%s", began_us < 0 ? "−" : "", page_time(llabs(began_us), at));
         fputs("<td class=n>", f);
         page_text(f, page_time(leg->end_us - leg->begin_us, length));
         fputs("<td>", f);

@@ -58,7 +58,7 @@ void report_faults_timeline(FILE *f, const struct judged *j)
     const struct effects *all = &j->figures.effects;
 
     page_fragment(f, "faults-timeline");
-    bands_draw(f, j, (struct plot_span){max(h->rehearsed_us, h->begin_us), h->end_us});
+    bands_draw(f, j, (struct plot_span){j->figures.begin_us, h->end_us});
 
     for (uint32_t first = 0; all->ordered_n > FAULTS_PER_CHART && first < all->ordered_n;
          first += FAULTS_PER_CHART) {

@@ -39,7 +39,7 @@ static struct axis axis_of(const struct judged *j)
     const struct effects *all = &j->figures.effects;
     const int64_t fault_at = j->timings.fault_at;
     struct axis a = {.judged = j,
-                     .zero_us = fault_at != TIMINGS_NONE ? fault_at : j->run.history.begin_us,
+                     .zero_us = fault_at != TIMINGS_NONE ? fault_at : j->figures.begin_us,
                      .marks = memory_new(2 * (size_t)all->faults_n + 1, sizeof(struct mark))};
 
     for (uint32_t i = 0; i < all->faults_n; i++) {
@@ -103,7 +103,7 @@ static void draw_lines(FILE *f, const struct program *p, struct plot_span s)
 static void draw(FILE *f, const struct axis *a, const struct program *p)
 {
     const struct history *h = &a->judged->run.history;
-    const struct plot_span s = {max(h->rehearsed_us, h->begin_us), h->end_us};
+    const struct plot_span s = {a->judged->figures.begin_us, h->end_us};
 
     fprintf(f,
             "<div class=scroll><svg viewBox=\"0 0 %d %d\" role=img "

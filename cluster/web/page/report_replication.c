@@ -156,7 +156,7 @@ void report_replication_write(FILE *f, const struct judged *j, const char *title
     const struct replication *r = &j->figures.replication;
     struct drawing *d = memory_new(1, sizeof *d);
     d->judged = j;
-    d->span = (struct plot_span){j->run.history.begin_us, j->run.history.end_us + 1};
+    d->span = (struct plot_span){j->figures.begin_us, j->run.history.end_us + 1};
     d->whole = replication_sum(r, d->span.from, d->span.until);
     for (int i = 0; i < SLICES; i++) {
         d->slices[i] = replication_slice(r, plot_time(d->span, i * SLICE_WIDTH),

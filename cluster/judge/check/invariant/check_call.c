@@ -306,7 +306,7 @@ int64_t check_call_pause(const struct history *h, const struct history_leg *leg)
     return excuse_of(h, leg) != NULL ? 0 : leg->gap_us;
 }
 
-struct check_gaps check_call_gaps(const struct history *h)
+struct check_gaps check_call_gaps(const struct history *h, int64_t from_us)
 {
     const uint64_t fleets = design_kind(h->topology, PROC_FLEET);
     const uint32_t faults = faults_of_media(h);
@@ -315,7 +315,7 @@ struct check_gaps check_call_gaps(const struct history *h)
     for (size_t i = 0; i < h->legs_n; i++) {
         const struct history_leg *leg = &h->legs[i];
         int64_t end = leg->open ? h->end_us : leg->end_us;
-        if (leg->answer_us == 0 || !history_covers_leg(h, leg)) {
+        if (leg->answer_us == 0 || end < from_us || !history_covers_leg(h, leg)) {
             continue;
         }
         if (cases_skip(&t.cases, disturbance_in(h, fleets, faults, leg->begin_us - 1, end))) {
@@ -372,7 +372,7 @@ static bool fleet_had_fault(const struct history *h)
 
 void check_call_1(const struct history *h, struct check_result *ret)
 {
-    const struct check_gaps t = check_call_gaps(h);
+    const struct check_gaps t = check_call_gaps(h, INT64_MIN);
     const uint64_t sip_talks = sip_history_legs(h, INT64_MIN).talks;
     ret->cases = t.cases;
     cases_excuse(&ret->cases, sip_talks, cases_reason(EXCUSE_OUTSIDER));

@@ -41,7 +41,8 @@ struct check_gaps {
     const struct history_leg *first; /* the earliest of the bad ones */
     int64_t still_us;                /* the longest standstill subtracted from a gap */
 };
-struct check_gaps check_call_gaps(const struct history *h);
+/* Of the legs that had not ended before `from_us`. */
+struct check_gaps check_call_gaps(const struct history *h, int64_t from_us);
 /* The longest pause of a leg's media, in us; 0 if the other party had a reason to send nothing,
  * such as having hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);

@@ -64,6 +64,20 @@ TEST_WITH(test_clients__an_absence_counts_from_the_failure_of_the_side, open_at_
     assert_int_equal(all.stranded, 0);
 }
 
+TEST_WITH(test_clients__an_absence_before_a_scenario_is_forgotten, open_at_a, NULL)
+{
+    set_side(A, SITE_DOWN, 100);
+    set_side(B, SITE_ACTIVE, 150);
+    take(EVENT_CLIENT_OPENED, B, 400, 2, 24);
+    set_side(B, SITE_DOWN, 500);
+
+    clients_forget(&all, 1000);
+    assert_true(clients_longest(&all) == TIMINGS_NONE);
+
+    set_side(A, SITE_ACTIVE, 1010);
+    assert_int_equal(clients_longest(&all), 10);
+}
+
 TEST_WITH(test_clients__a_restarted_side_does_not_bring_a_client_back, open_at_a, NULL)
 {
     set_side(A, SITE_DOWN, 100);
