@@ -12,6 +12,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/operator/membership.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -502,6 +503,20 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     return compares ? run_policies(&h, s, word, o) : run_one(&h, s, word, o);
 }
 
+/* The site of the running cluster, with the members that it has now. */
+static const struct topology *site_here(const struct options *o)
+{
+    static struct cluster cluster;
+    static struct topology site;
+    struct operator_client *client = NULL;
+    outcome_need(workdir_cluster(o->cluster, &cluster));
+    outcome_need(operator_open(&cluster, &client));
+
+    membership_topology(client, &cluster, &site);
+    operator_close(&client);
+    return &site;
+}
+
 const struct options_spec command_scenario_spec = {
     .examples = "rehome scenario list\nrehome scenario show 1\nrehome scenario run "
                 "subscriber-fails --trigger callmanager\nrehome scenario run ./mine.yaml\n"
@@ -546,7 +561,7 @@ int command_scenario(const struct options *o, struct view *view)
 
     if (action == LIST) {
         outcome_need(scenario_load(&all));
-        code = scenario_show_list(&all, o->json);
+        code = scenario_show_list(&all, here ? site_here(o) : NULL, o->json);
     } else if (action == SHOW) {
         outcome_need(scenario_open(o->args[1], &all, &s));
         code = scenario_show(s, o->json);

@@ -37,7 +37,8 @@ static int read_timeline(const char *path, json_t **ret_timeline)
 
     const int code = check_reading(path, playback_skim(&run->playback));
     if (code == OUTCOME_DONE) {
-        *ret_timeline = timeline_json(run->playback.timeline, &run->topology, 0, 0, 1);
+        *ret_timeline = timeline_json(run->playback.timeline, &run->topology,
+                                      run->playback.config.shown_us, 0, 0, 1);
     }
     run_list_close(&run);
     return code;
@@ -73,7 +74,7 @@ static int choose_window(const struct recorded_run *run, const struct run_replay
                          struct replay_file *r)
 {
     int64_t at_us = 0;
-    r->from_us = r->playback->config.from_us;
+    r->from_us = playback_begin_us(r->playback);
     r->until_us = r->playback->end_us;
 
     if (window->fault != NULL) {
@@ -82,6 +83,7 @@ static int choose_window(const struct recorded_run *run, const struct run_replay
     if (window->from != NULL) {
         TRY(recorded_run_moment(run, window->from, &at_us));
         r->from_us = max(at_us, r->playback->config.from_us);
+        r->playback->config.shown_us = min(r->playback->config.shown_us, r->from_us);
     }
     if (window->until != NULL) {
         TRY(recorded_run_moment(run, window->until, &at_us));

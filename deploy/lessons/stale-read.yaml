@@ -26,8 +26,8 @@ when:
   - step: ask
     show: roles logs commits messages requests
     text: >-
-      S1 has committed the write, and acknowledged it. A *local read* takes what one server holds. What does it find at
-      S2 now?
+      S1 has committed the write, and acknowledged it. A *local read* takes what one server has applied. What does it
+      find at S2 now?
     choices: "21 | Nothing"
     answer: "Nothing"
   - {step: read, target: S2, read: local}

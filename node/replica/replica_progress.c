@@ -205,8 +205,12 @@ void replica_progress_poll(struct replica *r)
 
         if (f->progress != row->progress) {
             f->progress = (enum progress)row->progress;
-            trace(r, EVENT_RAFT_PROGRESS, row->node, row->progress,
-                  row->match > 0 ? replica_last(r) - row->match : 0);
+            const uint64_t unconfirmed = row->match > 0 ? replica_last(r) - row->match : 0;
+            world_trace(r->config.world, &(struct event){.kind = EVENT_RAFT_PROGRESS,
+                                                         .peer = row->node,
+                                                         .epoch = (uint32_t)row->match,
+                                                         .value = row->progress,
+                                                         .value2 = (int64_t)unconfirmed});
         }
 
         if (f->lacked != 0 && row->match >= replica_committed(r)) {

@@ -51,6 +51,7 @@ static void trace_unless_repeat(const struct replica *r, struct replica_ballot *
         snprintf(e->text, sizeof e->text, "%s %s", round, ballot_meaning((enum ballot)e->value));
     } else {
         snprintf(e->text, sizeof e->text, "%s", round);
+        e->epoch = (uint32_t)asked->last_log_term;
     }
     world_trace(r->config.world, e);
 }

@@ -299,6 +299,9 @@ END
         and map(.formula) == [2, 40, 80, 160, 2, 40, 80, 160, 4, 80, 160, 320, 4, 80, 160, 320,
                               15, 35, 60, 110, 10, 10, 10, 10, 25, 45, 70, 120, 20, 20, 20, 20]' <sweep.json
 
+    # Curves may coincide, so only the first of a chart is solid.
+    grep -o '<b>Chance that a read sees a write.*' out/sweep.html | sed 's,</figure>.*,,' | grep -q stroke-dasharray
+
     # No chart has only zeros.
     [ "$(grep -o '<b>Chance that a read sees a write' out/sweep.html | wc -l)" = 2 ]
     [ "$(grep -o '<b>Stale reads[^<]*</b><p>With [^.]*' out/sweep.html | sed 's/.*With //' | paste -sd ,)" = "read local,read_at follower" ]

@@ -31,6 +31,8 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     run -64 "$REHOME" kill cube1 --how hang
     "$REHOME" kill cvp2 --no-wait --quiet
     eventually 20 closed cube2 1
+    run -1 "$REHOME" status
+    [[ "$output" == *"callers have no service (a gateway or its CVP servers are lost)"* ]]
     "$REHOME" wait 'calls.active == 0' --timeout 60s
 
     "$REHOME" kill cube1 --no-wait --quiet
@@ -39,6 +41,16 @@ closed() { [ "$("$REHOME" events --kind gateway_open | grep -c "device=$1\$")" =
     "$REHOME" wait 'calls.media_flowing >= 2' --timeout 60s
     "$REHOME" heal --all --quiet
     "$REHOME" tcd --check --json | jq_true '.ledger | .calls > 0 and .lost + .duplicate + .unexplained == 0'
+}
+
+@test "status says that a gateway is lost, and not that it has yet to register" {
+    rehome_daemons
+    "$REHOME" up --topology small --quiet
+    "$REHOME" kill gw1 --no-wait --quiet
+    eventually 20 closed gw1 1
+
+    run -1 "$REHOME" status
+    [[ "$output" == *"some callers have no service (a gateway or its CVP servers are lost)"* ]]
 }
 
 @test "a fleet that restarts has its entries again, and their faults end" {

@@ -39,6 +39,34 @@ calls_begin() {
     eventually 20 calls_begin
 }
 
+@test "two scenarios in a row are each charged with their own records, and replay their own spans" {
+    cd "$BATS_TEST_TMPDIR"
+    "$REHOME" up --topology small --quiet
+    eventually 20 calls_begin
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" start sub1 --quiet
+    "$REHOME" scenario run pg-side-fails --here --json >first.json
+    "$REHOME" scenario run subscriber-fails --here --json >second.json
+    "$REHOME" tcd --check --tail 1 --json >all.json
+
+    # No record is charged twice, and those of the kill by hand are charged to neither.
+    jq -c .ledger first.json second.json all.json
+    jq -s 'map(.ledger | .truncated + .split)' first.json second.json all.json |
+        jq_true '.[0] > 0 and .[1] > 0 and .[0] + .[1] < .[2]'
+    jq -s . first.json second.json |
+        jq_true '.[1].span.from == .[0].span.from and .[1].span.figures_from >= .[0].span.until'
+
+    local folder
+    folder=$(jq -r .run second.json)
+    run -1 grep -c "<td class=id>operator<td>[^<]*pg[ab]" "$folder/report.html"
+    "$REHOME" report "$folder" --replay -o replay.html
+    sed -n 's/.*id=index-0>\([^<]*\)<.*/\1/p' replay.html |
+        python3 -c 'import base64, sys, zlib; print(zlib.decompress(base64.b64decode(input())).decode())' |
+        jq_true '.from_us == .site.rehearsed_us and (.course.faults | map(.sides[0]) == [["sub1"]])'
+    run -64 "$REHOME" report "$folder" --replay --fault 2 -o replay.html
+    [[ "$output" == *"the run has 1 fault"* ]]
+}
+
 @test "a scenario with --here hangs up the calls by hand that a step waits for" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" up --topology small --calls-per-second 0 --quiet

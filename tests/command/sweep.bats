@@ -93,9 +93,10 @@ refused() {
     [[ "$output" =~ 2s\ +3\ +3\ +0\ +[0-9]+ ]]
     [[ "$output" == *"6 trials: 0 passed, 6 failed"*"seed 1: STEP: never true"* ]]
     [ "$(cells verdict)" = "fail fail fail fail fail fail" ]
-    grep -q '10ms (3 never)' out/sweep.html
+    grep -q '10ms (3 never): no line' out/sweep.html
     grep -q '<td>10ms<td class=n>- <small class=never>3 never' out/sweep.html
     run -1 grep -q '>0 never' out/sweep.html
+    grep -q '<th class=setting>[^<]*<wbr>' out/sweep.html
 
     echo 'sweep: {trials: 2, parts: [{fails: [STEP]}]}' >>mine.yaml
     run -0 --separate-stderr "$REHOME" sweep ./mine.yaml --json

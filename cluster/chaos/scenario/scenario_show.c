@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_checks.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/promises.h"
@@ -29,7 +30,8 @@ static json_t *backends_json(const struct scenario *s)
     return list;
 }
 
-int scenario_show_list(const struct scenario_all *all, bool json)
+int scenario_show_list(const struct scenario_all *all, const struct topology *site_or_null,
+                       bool json)
 {
     static const enum column columns[] = {COLUMN_NUMBER,   COLUMN_NAME,  COLUMN_TITLE,
                                           COLUMN_TRIGGERS, COLUMN_NEEDS, COLUMN_END};
@@ -37,9 +39,11 @@ int scenario_show_list(const struct scenario_all *all, bool json)
         json_t *list = json_array();
         for (uint32_t i = 0; i < all->n; i++) {
             const struct scenario *s = all->at[i];
-            json_array_append_new(list, json_pack("{s:s, s:i, s:s, s:o}", "name", s->name, "number",
-                                                  (int)s->number, "title", s->title, "backends",
-                                                  backends_json(s)));
+            const char *lack = site_or_null != NULL ? scenario_needs_lack(s, site_or_null) : NULL;
+            json_array_append_new(list,
+                                  json_pack("{s:s, s:i, s:s, s:o, s:s*}", "name", s->name, "number",
+                                            (int)s->number, "title", s->title, "backends",
+                                            backends_json(s), "does_not_apply", lack));
         }
         table_json(json_pack("{s:i, s:o}", "schema", 1, "scenarios", list));
         return scenario_refused(all);

@@ -6,8 +6,10 @@
 
 #include <stdbool.h>
 
-/* Print the playable scenarios, then any refused files (OUTCOME_CONFIG). */
-MUST_CHECK int scenario_show_list(const struct scenario_all *all, bool json);
+/* Print the playable scenarios, then any refused files (OUTCOME_CONFIG). With a site, the JSON
+ * says why a scenario does not apply to it. */
+MUST_CHECK int scenario_show_list(const struct scenario_all *all,
+                                  const struct topology *site_or_null, bool json);
 /* Print a scenario's steps, its table, and the text of each check that the table names. */
 MUST_CHECK int scenario_show(const struct scenario *s, bool json);
 

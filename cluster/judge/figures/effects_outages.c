@@ -276,6 +276,22 @@ static void take_over(struct effects *all, uint32_t cause)
     }
 }
 
+/* A phone or gateway that is between two registrations at the first fault is out from then on. */
+static void count_from_fault(struct effects *all, struct device_id id, int64_t at_us)
+{
+    const struct site_device *d = &all->state.devices[id.v];
+    struct effects_user *user = &all->by_device[id.v].own;
+    const bool left_service = user->downtime.running && !user->after_call;
+    if (user->counts || !left_service || d->sip || d->kind == SITE_NUMBERS) {
+        return;
+    }
+
+    user->counts = true;
+    user->downtime.since_us = at_us;
+    find_blame(all, d->kind, id, at_us);
+    review_user(all, d->kind, id, at_us);
+}
+
 void effects_outages_take(struct effects *all, const struct event *e)
 {
     const struct site_state *s = &all->state;
@@ -286,6 +302,9 @@ void effects_outages_take(struct effects *all, const struct event *e)
     const uint32_t present = effects_cause_present(all);
     if (present != 0 && !all->at[present - 1].stall) {
         take_over(all, present);
+        for (struct device_id id = {1}; present == 1 && id.v <= s->devices_n; id.v++) {
+            count_from_fault(all, id, e->at.us);
+        }
     }
 
     for (const struct device_id *id = s->changed; id < s->changed + s->changed_n; id++) {

@@ -6,6 +6,7 @@
 #include "cluster/judge/figures/site_service.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/memory_text.h"
+#include "node/base/ingress.h"
 
 #include <stdlib.h>
 
@@ -52,6 +53,18 @@ static void apply_fault(struct site_state *s, const struct fault *f)
     }
 }
 
+static void close_entries(struct site_state *s, const struct faults *faults)
+{
+    const struct topology *t = s->topology;
+    for (uint32_t g = 0; g < t->gateways_n; g++) {
+        uint32_t lost = 0;
+        for (const struct fault *f = faults->at; f < faults->at + faults->n; f++) {
+            lost |= f->kind == FAULT_ENTRY ? ingress_bit(&t->gateways[g], f->entry) : 0;
+        }
+        s->devices[topology_gateway(t, g).v].closed = !ingress_is_open(&t->gateways[g], lost);
+    }
+}
+
 static void fill_reach(struct site_state *s, const struct view *v, uint64_t up)
 {
     PROC_SET_EACH (id, up) {
@@ -68,6 +81,7 @@ static void fill_reach(struct site_state *s, const struct view *v, uint64_t up)
     for (uint32_t i = 0; i < faults.n; i++) {
         apply_fault(s, &faults.at[i]);
     }
+    close_entries(s, &faults);
     faults_free(&faults);
 }
 

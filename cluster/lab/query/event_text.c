@@ -62,6 +62,8 @@ static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_RAFT_COMMITS] = "commits",
                                                      [EVENT_RAFT_LOG] = "compacted",
                                                      [EVENT_RAFT_ENTRY] = "type",
+                                                     [EVENT_RAFT_ASK] = "last_term",
+                                                     [EVENT_RAFT_PROGRESS] = "match",
                                                      [EVENT_RAFT_SENT] = "message",
                                                      [EVENT_RAFT_RECEIVED] = "message",
                                                      [EVENT_RAFT_TAMPERED] = "message",
@@ -74,13 +76,14 @@ static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_CLIENT_SENT] = "content",
                                                      [EVENT_CALL_VARIABLE] = "hash"};
 
-/* An index or a timeout in `epoch` is also given under this key. */
+/* An index, a term or a timeout in `epoch` is also given under this key. */
 static const char *const epoch_keys[EVENT_COUNT] = {
     [EVENT_RAFT_LOG] = "compacted",          [EVENT_RAFT_MEMBERS] = "index",
     [EVENT_WRITE_ANSWERED] = "index",        [EVENT_READ_ANSWERED] = "index",
     [EVENT_LOCAL_READ_ANSWERED] = "index",   [EVENT_FORWARD_ANSWERED] = "index",
     [EVENT_FORWARD_READ_ANSWERED] = "index", [EVENT_WRITE_DUE] = "timeout_ms",
-    [EVENT_READ_DUE] = "timeout_ms"};
+    [EVENT_READ_DUE] = "timeout_ms",         [EVENT_RAFT_ASK] = "last_term",
+    [EVENT_RAFT_PROGRESS] = "match"};
 
 static const char *origin_text(unsigned origin)
 {

@@ -13,8 +13,10 @@
 #include "cluster/study/classroom/course.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/directory.h"
 #include "node/base/minmax.h"
+#include "node/base/proc_set.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -191,12 +193,37 @@ static int try_action(struct classroom *c, uint32_t kept, int64_t after_us,
     return publish(c, after_us);
 }
 
+/* When the servers had connected at their start, before any election or fault. */
+static int64_t connected_us(const struct session *s)
+{
+    const struct sim_history *history = history_of(s);
+    const uint64_t nodes = design_kind(&s->topology, PROC_NODE);
+    int64_t at_us = 0;
+
+    for (const struct event *e = history->events; e < history->events + history->events_n; e++) {
+        if (e->kind == EVENT_RAFT_ASK || e->kind == EVENT_FAULT) {
+            break;
+        }
+        if (e->kind == EVENT_LINK_UP && proc_set_has(nodes, e->proc) &&
+            proc_set_has(nodes, e->peer)) {
+            at_us = e->at.us;
+        }
+    }
+    return at_us;
+}
+
 static int act(struct classroom *c, int64_t after_us, const json_t *step)
 {
     struct session *s = c->session;
     struct scenario *scenario = &s->script.scenario;
     struct scenario_step action;
     TRY(check_room(c, after_us));
+
+    /* Before that, a candidate's requests would be lost, and the page would not show why. */
+    if (strcmp(json_text_at(step, "step"), "time_out") == 0) {
+        TRY(need_simulation(c));
+        after_us = max(after_us, connected_us(s));
+    }
     TRY(classroom_script_read(step, after_us + 1, &action));
 
     const uint32_t count = scenario->actions_count;

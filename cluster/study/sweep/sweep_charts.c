@@ -286,6 +286,10 @@ static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side sid
     } else if (side == SWEEP_SIM && played == 0) {
         text_add(label, sizeof label, " (unplayed)");
     }
+    if (side == SWEEP_SIM && n == 0) {
+        style.line = GRAPH_NO_LINE;
+        text_add(label, sizeof label, ": no line");
+    }
 
     graph_series(d->graph, style, label);
     if (side == SWEEP_SIM && n > 0) {
@@ -374,12 +378,14 @@ static size_t count_stale_ages(const struct drawing *d, uint32_t first)
 
 static void add_freshness(const struct drawing *d, uint32_t row, enum sweep_side side, size_t ages)
 {
+    static const enum graph_mark marks[] = {GRAPH_SQUARE, GRAPH_DOT, GRAPH_CROSS, GRAPH_TRIANGLE};
     const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
     struct graph_style style = {.colour = d->first_colour + at.row->at[0], .mark = GRAPH_RING};
     const char *label = "";
     if (side == SWEEP_SIM) {
-        style.line = GRAPH_SOLID;
-        style.mark = GRAPH_DOT;
+        /* Lines may coincide, as those of `entry` and `index` do. Each must let the others show. */
+        style.line = at.row->at[0] == 0 ? GRAPH_SOLID : GRAPH_DASHED;
+        style.mark = marks[at.row->at[0] % (sizeof marks / sizeof marks[0])];
         label = d->part->axes_n > 0 ? sweep_sum_value(d->part, 0, at.row->at[0]) : "simulated";
     }
     graph_series(d->graph, style, label);

@@ -139,6 +139,17 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
     fputs("</tr>", out);
 }
 
+/* On a narrow screen, a name such as election_spread may break only between its words. */
+static void put_name(FILE *out, const char *name)
+{
+    while (*name != '\0') {
+        const size_t length = strcspn(name + 1, "._") + 1;
+        page_printf(out, "%.*s", (int)length, name);
+        name += length;
+        fputs(*name != '\0' ? "<wbr>" : "", out);
+    }
+}
+
 static void put_table(FILE *out, const struct sweep *s, const struct sweep_part *part,
                       uint32_t figure)
 {
@@ -147,7 +158,7 @@ static void put_table(FILE *out, const struct sweep *s, const struct sweep_part 
     for (uint32_t i = 0; i < part->axes_n; i++) {
         const bool labelled = i == 0 && part->written.labels.at_count > 0;
         fputs("<th class=setting>", out);
-        page_text(out, labelled ? "setting" : setting_short(part->axes[i].name));
+        put_name(out, labelled ? "setting" : setting_short(part->axes[i].name));
     }
 
     fputs(s->ask.backend != NULL ? "<th>backend" : "", out);

@@ -34,6 +34,7 @@ static const struct access_command commands[] = {
     {"tcd --call WORD --run RUN", ACCESS_READ, false},
     {"impact --last", ACCESS_READ, true},
     {"scenario list", ACCESS_READ, false},
+    {"scenario list --here", ACCESS_READ, true},
     {"explain", ACCESS_READ, false},
 };
 

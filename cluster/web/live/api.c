@@ -123,10 +123,11 @@ static void answer_session(const struct call *c)
     }
 
     http_json(c->request, 200,
-              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?, s:b}", "cluster", json_text_of(cluster),
-                        "cuts", s->cuts || simulated, "power", s->power || simulated, "machines",
-                        s->machines, "power_hints", settings_power_hints(s), "cannot_break",
-                        cannot_break, "simulated", simulated));
+              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?, s:b, s:O?}", "cluster",
+                        json_text_of(cluster), "cuts", s->cuts || simulated, "power",
+                        s->power || simulated, "machines", s->machines, "power_hints",
+                        settings_power_hints(s), "cannot_break", cannot_break, "simulated",
+                        simulated, "playing", jobs_playing(&c->api->jobs)));
 }
 
 static void answer_site(const struct call *c)
@@ -170,7 +171,7 @@ static void answer_frame(const struct call *c)
 static void answer_replication(const struct call *c)
 {
     const struct playback *p = c->playback;
-    int64_t from_us = p->config.from_us, until_us = p->end_us;
+    int64_t from_us = playback_begin_us(p), until_us = p->end_us;
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
         http_json(c->request, 200,
@@ -180,11 +181,12 @@ static void answer_replication(const struct call *c)
 
 static void answer_timeline(const struct call *c)
 {
-    int64_t from_us = c->playback->config.from_us, until_us = c->playback->end_us;
+    const struct playback *p = c->playback;
+    int64_t from_us = playback_begin_us(p), until_us = p->end_us;
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
         http_json(c->request, 200,
-                  timeline_json(c->playback->timeline, c->playback->config.topology, from_us,
+                  timeline_json(p->timeline, p->config.topology, p->config.shown_us, from_us,
                                 until_us, TIMELINE_SLICES));
     }
 }

@@ -191,17 +191,26 @@ static json_t *phones_of(const struct site_state *s)
     return text;
 }
 
-static json_t *news_of(const struct news *all)
+static json_t *news_of(const struct news *all, int64_t shown_us)
 {
     static const char *const tones[] = {"plain", "fault", "bad", "good"};
     json_t *items = json_array();
     for (const struct news_item *n = all->items; n < all->items + all->n; n++) {
+        if (n->last_us < shown_us) {
+            continue;
+        }
         json_array_append_new(items,
                               json_pack("{s:I, s:I, s:s, s:o}", "at_us", (json_int_t)n->at_us,
                                         "last_us", (json_int_t)n->last_us, "tone", tones[n->tone],
                                         "text", json_text_of(n->text)));
     }
     return items;
+}
+
+/* Whether the list has dropped items that the page would show. */
+static json_t *is_cut(const struct news *all, int64_t shown_us)
+{
+    return json_boolean(all->added > all->n && all->items[0].at_us >= shown_us);
 }
 
 json_t *frame_json_fault(const struct topology *t, const struct site_fault *f)
@@ -214,7 +223,7 @@ json_t *frame_json_fault(const struct topology *t, const struct site_fault *f)
                      names_of(t, f->parts[1]));
 }
 
-static json_t *dashboard_of(const struct dashboard *d, int64_t at_us)
+static json_t *dashboard_of(const struct dashboard *d, int64_t shown_us, int64_t at_us)
 {
     const struct site_state *s = &d->site;
     const struct topology *t = s->topology;
@@ -239,18 +248,22 @@ static json_t *dashboard_of(const struct dashboard *d, int64_t at_us)
                      "events", (json_int_t)s->total.events, "events_missing",
                      (json_int_t)s->total.missing, "faults_left_out", (int)s->faults_more, "agents",
                      (int)site_service_logged_in(s), "processes", procs, "phones", phones_of(s),
-                     "faults", faults, "terms", terms, "news", news_of(&d->news), "raft_news",
-                     news_of(&d->raft_news), "raft", raft_view_json(&d->raft, s));
+                     "faults", faults, "terms", terms, "news", news_of(&d->news, shown_us),
+                     "raft_news", news_of(&d->raft_news, shown_us), "raft",
+                     raft_view_json(&d->raft, s));
 }
 
 json_t *frame_json_moment(const struct playback *t, const struct playback_cursor *at)
 {
-    json_t *frame = dashboard_of(at->dashboard, at->at_us);
+    json_t *frame = dashboard_of(at->dashboard, t->config.shown_us, at->at_us);
     const struct site_outage outage = site_outage_of(&at->dashboard->site);
+    json_object_set_new(frame, "news_cut", is_cut(&at->dashboard->news, t->config.shown_us));
+    json_object_set_new(frame, "raft_news_cut",
+                        is_cut(&at->dashboard->raft_news, t->config.shown_us));
     json_object_set_new(frame, "outage", json_text_of(outage.text));
     json_object_update_new(frame,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:n}", "schema", 1, "begin_us",
-                                     (json_int_t)t->config.from_us, "read_us",
+                                     (json_int_t)playback_begin_us(t), "read_us",
                                      (json_int_t)t->head.at_us, "end_us", (json_int_t)t->end_us,
                                      "course", (json_int_t)timeline_version(t->timeline), "stale"));
     return frame;

@@ -81,7 +81,7 @@ static void begin_playback(struct live *l)
     const int64_t after_id = l->cut_us != 0 ? INT64_MIN : last_row_before(l->config.file, began_us);
 
     playback_init(&l->playback, &(struct playback_config){l->config.file, l->config.topology,
-                                                          began_us, after_id, PLAYBACK_MEMORY});
+                                                          began_us, after_id, PLAYBACK_MEMORY, 0});
     l->playback.end_us = present_us(l);
 }
 

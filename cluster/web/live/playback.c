@@ -111,6 +111,11 @@ void playback_deinit(struct playback *t)
     timeline_free(&t->timeline);
 }
 
+int64_t playback_begin_us(const struct playback *t)
+{
+    return max(t->config.from_us, t->config.shown_us);
+}
+
 struct move {
     struct playback_cursor *cursor;
     struct playback *playback;

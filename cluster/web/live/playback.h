@@ -21,6 +21,7 @@ struct playback_config {
     int64_t from_us;  /* earlier events belong to an earlier start of the cluster */
     int64_t after_id; /* rows up to this id belong to an earlier start too */
     size_t memory;    /* for checkpoints */
+    int64_t shown_us; /* earlier events make the state, but are not shown; 0: all are */
 };
 
 struct playback_cursor {
@@ -42,6 +43,8 @@ struct playback {
 
 void playback_init(struct playback *t, const struct playback_config *config);
 void playback_deinit(struct playback *t);
+/* The first moment that a page shows. */
+int64_t playback_begin_us(const struct playback *t);
 /* Move the head towards that time, by one slice. This function and the following ones return the
  * errors of the database. */
 MUST_CHECK enum err playback_read(struct playback *t, int64_t end_us);

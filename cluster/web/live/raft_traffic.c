@@ -127,8 +127,9 @@ static void take_ballot(struct traffic *t, const struct event *e)
 
     if (e->kind == EVENT_RAFT_ASK) {
         m->term = event_raft_ask_term(e);
-        snprintf(m->text, sizeof m->text, "%s last=%lld", type,
-                 (long long)event_raft_ask_last_index(e));
+        snprintf(m->text, sizeof m->text,
+                 e->epoch != 0 ? "%s last=%lld last_term=%u" : "%s last=%lld", type,
+                 (long long)event_raft_ask_last_index(e), e->epoch);
     } else {
         m->term = event_raft_vote_term(e);
         snprintf(m->text, sizeof m->text, "%s_result granted=%d", type,

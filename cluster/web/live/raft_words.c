@@ -46,7 +46,22 @@ static bool describe_progress(const struct event *e, const char *peer, char ret[
     if (progress == PROGRESS_SNAPSHOT) {
         return WRITE("sends %s a snapshot: the entries that it lacks are compacted", peer);
     }
-    return WRITE("pipelines entries to %s: the logs agree", peer);
+    if (e->epoch == 0) { /* a run before 2.0.0 lacks the match index */
+        return WRITE("pipelines entries to %s: it has found how far the logs agree", peer);
+    }
+    return WRITE("pipelines entries to %s: the logs agree up to entry %u", peer, e->epoch);
+}
+
+/* The term of the last entry decides a vote before its index does. A run before 2.0.0 lacks it. */
+static bool describe_ask(const struct event *e, const char *peer, char ret[RAFT_WORDS_LEN])
+{
+    char last_term[32] = "";
+    if (e->epoch != 0) {
+        snprintf(last_term, sizeof last_term, ", an entry of term %u", e->epoch);
+    }
+    return WRITE("asks %s for a %s in term %lld; its log ends at %lld%s", peer, e->text,
+                 (long long)event_raft_ask_term(e), (long long)event_raft_ask_last_index(e),
+                 last_term);
 }
 
 static bool describe_answer(const struct event *e, char ret[RAFT_WORDS_LEN])
@@ -98,8 +113,7 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
     case EVENT_RAFT_STATE:
         return describe_state(w, t, e, ret);
     case EVENT_RAFT_ASK:
-        return WRITE("asks %s for a %s in term %lld; its log ends at %lld", peer, e->text,
-                     (long long)event_raft_ask_term(e), (long long)event_raft_ask_last_index(e));
+        return describe_ask(e, peer, ret);
     case EVENT_RAFT_VOTE:
         return WRITE("to %s, %.*s in term %lld -%s", peer, ballot, e->text,
                      (long long)event_raft_vote_term(e), e->text + ballot);
@@ -234,7 +248,10 @@ enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct to
         return RAFT_WORDS_MESSAGE;
     }
 
-    enum raft_words_weight weight = RAFT_WORDS_NEWS;
+    /* A new leader probes and pipelines to every follower, which would bury its election. */
+    const bool is_routine =
+        e->kind == EVENT_RAFT_PROGRESS && event_raft_progress_served(e) != PROGRESS_SNAPSHOT;
+    enum raft_words_weight weight = is_routine ? RAFT_WORDS_DETAIL : RAFT_WORDS_NEWS;
     if (!raft_words_describe(w, t, e, words)) {
         weight = describe_detail(w, t, e, words) ? RAFT_WORDS_DETAIL : RAFT_WORDS_NONE;
     }

@@ -24,8 +24,8 @@ bool raft_words_describe(struct raft_words *w, const struct topology *t, const s
 enum raft_words_weight {
     RAFT_WORDS_NONE,
     RAFT_WORDS_MESSAGE, /* a message was sent or received */
-    RAFT_WORDS_DETAIL,  /* a log or an index changed */
-    RAFT_WORDS_NEWS     /* what raft_words_describe describes, and changes to messages */
+    RAFT_WORDS_DETAIL,  /* a log, an index or the way to serve a follower changed */
+    RAFT_WORDS_NEWS     /* the rest of raft_words_describe, and changes to messages */
 };
 
 /* As raft_words_describe, but a whole sentence, and for every event that the Raft view shows.

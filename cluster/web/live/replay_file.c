@@ -186,8 +186,9 @@ static enum err write_messages(FILE *out, const struct replay_file *r)
 enum err replay_file_add(FILE *out, const struct replay_file *r)
 {
     const struct playback *t = r->playback;
-    json_t *timeline = timeline_json(t->timeline, t->config.topology, r->from_us, r->until_us,
-                                     (r->until_us - r->from_us) / SLICE_US + 1);
+    json_t *timeline =
+        timeline_json(t->timeline, t->config.topology, t->config.shown_us, r->from_us, r->until_us,
+                      (r->until_us - r->from_us) / SLICE_US + 1);
     json_t *index = json_pack("{s:I, s:I, s:i, s:o, s:o, s:O}", "from_us", (json_int_t)r->from_us,
                               "until_us", (json_int_t)r->until_us, "messages_us", MESSAGES_US,
                               "site", frame_json_run(t), "course", timeline, "verdict", r->verdict);

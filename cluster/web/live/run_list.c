@@ -48,6 +48,13 @@ static void add_run(const struct run_list *s, const char *name, json_t *runs)
         json_object_set(run, keys[i], json_object_get(verdict, keys[i]));
     }
 
+    /* The `timings` of a list of faults are the worst of each kind, and not those of one fault. */
+    const json_t *faults = json_object_get(verdict, "faults");
+    if (json_array_size(faults) > 1) {
+        json_object_set(run, "first_timings",
+                        json_object_get(json_array_get(faults, 0), "timings"));
+    }
+
     json_array_append_new(runs, run);
     json_decref(verdict);
 }
@@ -110,6 +117,7 @@ static enum err open_run(const char *path, struct run_list_run *run)
     load_limits(config.file, &config.from_us, &until_us);
     config.from_us = playback_query(config.file, "SELECT min(at_us) FROM event WHERE at_us >= ?1",
                                     config.from_us);
+    config.shown_us = runfile_meta_number(config.file, RUNFILE_META_REHEARSED, 0);
     until_us =
         playback_query(config.file, "SELECT max(at_us) FROM event WHERE at_us <= ?1", until_us);
 

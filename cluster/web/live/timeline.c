@@ -178,8 +178,8 @@ static void add_moment(json_t *moments, const struct topology *t, const struct m
                                              m->absent > 0 ? json_integer(m->absent) : NULL));
 }
 
-json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
-                      int64_t until_us, int64_t slices)
+json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t shown_us,
+                      int64_t from_us, int64_t until_us, int64_t slices)
 {
     json_t *moments = json_array();
     json_t *faults = json_array();
@@ -206,6 +206,10 @@ json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_
     }
 
     for (i = 0; i < c->faults_n; i++) {
+        if (c->faults[i].until_us < shown_us) {
+            continue;
+        }
+
         json_t *fault = frame_json_fault(t, &c->faults[i]);
         json_object_set_new(fault, "until_us",
                             c->faults[i].until_us != SITE_NEVER

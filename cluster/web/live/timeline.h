@@ -22,9 +22,10 @@ void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_
 void timeline_forget(struct timeline *c, int64_t before_us);
 /* A number that rises with every change. */
 uint64_t timeline_version(const struct timeline *c);
-/* All faults, and the moments within from_us..until_us, divided into that many slices. */
-json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t from_us,
-                      int64_t until_us, int64_t slices);
+/* The faults that were not over before `shown_us`, and the moments within from_us..until_us,
+ * divided into that many slices. */
+json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t shown_us,
+                      int64_t from_us, int64_t until_us, int64_t slices);
 /* Commit latency and lag in about TIMELINE_SLICES slices, without those in which nothing happened.
  * They do not count for the version. */
 json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,

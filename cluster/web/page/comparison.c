@@ -150,6 +150,11 @@ static void tradeoffs(FILE *f, const struct judged *a, const struct judged *b)
     }
 }
 
+static bool has_worst_times(const struct judged *j)
+{
+    return j->chaos && j->figures.effects.ordered_n > 1;
+}
+
 static void figures(FILE *f, const struct judged *a, const struct judged *b)
 {
     const struct timings *x = &a->timings;
@@ -176,7 +181,13 @@ static void figures(FILE *f, const struct judged *a, const struct judged *b)
     count_row(f, "call records were cut short", a->ledger.by_class[LEDGER_TRUNCATED],
               b->ledger.by_class[LEDGER_TRUNCATED]);
 
-    fputs("</tbody></table></div></section>", f);
+    fputs("</tbody></table></div>", f);
+    if (has_worst_times(a) || has_worst_times(b)) {
+        fputs("<p class=lead>For a run with a list of faults, each time is the worst over its "
+              "faults.</p>",
+              f);
+    }
+    fputs("</section>", f);
 }
 
 static void overlay(FILE *f, const struct judged *const runs[2], const char *title,

@@ -1,9 +1,10 @@
 const assert = require("node:assert/strict");
-const { rmSync } = require("node:fs");
+const { execFileSync } = require("node:child_process");
+const { readFileSync, rmSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
 const { pathToFileURL } = require("node:url");
-const { classroom, makeHome, offline } = require("./stage.cjs");
+const { classroom, makeHome, offline, program } = require("./stage.cjs");
 const { courseUrl } = require("./walk.cjs");
 
 const root = join(__dirname, "../../..");
@@ -301,6 +302,7 @@ test("as the guide says, an entry survives its leader if one copy arrives, and i
       await stepUntil("election", "S3 has a majority");
       await stepUntil("event", "S2 appends entry 5 of term 2");
 
+      page.once("dialog", (dialog) => dialog.accept());
       await press("Start the lesson again");
       await lose("S2", "S3");
       await stepUntil("election", "has a majority");
@@ -396,3 +398,202 @@ test("a replay of a contact centre shows its failover, its records and the story
     rmSync(home, { recursive: true });
   }
 });
+
+const LONGEST = `
+logs:
+  - {node: S1, terms: [1, 1, 2]}
+  - {node: S2, terms: [1, 3]}
+  - {node: S3, terms: [1, 3]}
+when:
+  - {step: time_out, target: S1}
+`;
+
+/** The words that open the guide's exercise. */
+function longest(home) {
+  writeFileSync(join(home, "longest.yaml"), LONGEST);
+  return [join(home, "longest.yaml")];
+}
+
+test("a vote request names its last term, logs agree only up to an entry, and an open election is not lost", () =>
+  classroom(longest, async (tools) => {
+    const { page, sees } = tools;
+    const { moving, stepUntil, on, withRole } = handsOf(tools);
+    await sees("S1 asks S2 for a vote in term 4; its log ends at 3, an entry of term 2");
+    assert.doesNotMatch(await page.locator(".news").innerText(), /probes|pipelines/);
+    const [leader] = await withRole("leader");
+    while (!(await page.locator(".last-step").innerText()).includes("pipelines entries to S1")) {
+      await moving("Previous event");
+    }
+    await sees("pipelines entries to S1: the logs agree up to entry 1");
+
+    await tools.press("End");
+    await on(leader, "Kill");
+    await stepUntil("election", "asks");
+    await page.getByRole("link", { name: "Verdict" }).first().click();
+    await sees(/S\d still stands with 1 of 3 votes/);
+  }));
+
+test("a Time out at the very start reaches the other servers", () =>
+  classroom(longest, async (tools) => {
+    const { page, sees } = tools;
+    const { stepUntil, on } = handsOf(tools);
+    await sees("each cell shows its term");
+    const bar = await page.getByRole("slider").boundingBox();
+    await page.mouse.move(bar.x + bar.width / 2, bar.y + 10);
+    await page.mouse.down();
+    await page.mouse.move(0, bar.y + 10, { steps: 5 });
+    await page.mouse.up();
+    await sees("0.0000 s");
+
+    await on("S3", "Time out");
+    await page.locator(".in-flight").getByText("S3 to S1").waitFor();
+    await stepUntil("election", "S3 has a majority, and leads term 4");
+    await saveAndReplay(tools);
+  }));
+
+test("the verdict tells the outage of a phone that was registering when its server died", () =>
+  classroom(
+    ["--scenario", "one-registration"],
+    async (tools) => {
+      const { page, press, sees } = tools;
+      const { stepUntil, on, drop } = handsOf(tools);
+      await goTo(tools, 6);
+      await page.getByText("Show everything").click();
+      await press("Take over");
+      await sees("You have taken over");
+      for (const name of ["S2", "S3"]) await drop(`S1 to ${name}: entry 5`);
+      await on("S1", "Kill");
+      await stepUntil("event", "commits up to entry 6");
+      await page.getByLabel("Speed").selectOption("1");
+      await press("Play");
+      await sees("Registered, after");
+
+      await page.getByRole("link", { name: "Verdict" }).first().click();
+      await sees(/1 phone was out of service for \d+ ms/);
+    },
+    STILL,
+  ));
+
+test("clicks alone give two leaders, Esc closes the panel, and a list that is cut says so", () =>
+  classroom(["five-nodes"], async (tools) => {
+    const { page, sees } = tools;
+    const { stepUntil, on, withRole } = handsOf(tools);
+    const [leader] = await withRole("leader");
+
+    await on(leader, "Cut");
+    await on(leader, "Hang");
+    await stepUntil("election", "has a majority");
+    await on(leader, "Restart");
+    assert.equal((await withRole("leader")).length, 2);
+    await page.keyboard.press("Escape");
+    await sees("Click a node to kill it");
+
+    await sees(/vote in term \d - yes/);
+    for (let i = 0; i < 12; i++) await on(leader, i % 2 ? "Restart" : "Kill");
+    await sees("These are the last 48 lines");
+    await page.getByText("These are the last 48 lines").scrollIntoViewIfNeeded();
+  }));
+
+test("unsaved actions are discarded only after a question, and a reload keeps the step of a lesson", () =>
+  classroom(
+    [],
+    async (tools) => {
+      const { page, press, sees } = tools;
+      const { on, withRole } = handsOf(tools);
+      const [leader] = await withRole("leader");
+      await on(leader, "Kill");
+
+      const asked = [];
+      page.on("dialog", (dialog) => asked.push(dialog.message()) && dialog.dismiss());
+      await press("New to Raft? Start lesson 1");
+      await page.getByLabel("Lessons").selectOption("-");
+      await on(leader, "Restart");
+      assert.equal(asked.length, 2);
+
+      await saveAndReplay(tools);
+      await page.getByLabel("Lessons").selectOption("stale-read");
+      await goTo(tools, 7);
+      assert.equal(asked.length, 2);
+
+      await page.reload();
+      await sees("step 7 of");
+      await sees("applied: 22");
+      const rivals = await page.locator(".shelves .box", { hasText: "empty" }).allInnerTexts();
+      assert.ok(
+        ["term 2", "term 3"].every((term) => rivals.some((text) => text.includes(term))),
+        `${rivals}`,
+      );
+    },
+    STILL,
+  ));
+
+test("a server that is only slow is not called shut down, and an ended simulation gets advice that applies", () =>
+  classroom([], async ({ page, sees, server }) => {
+    await page.getByRole("link", { name: "Cluster" }).click();
+    await sees("All servers are up");
+
+    server.kill("SIGSTOP");
+    await sees("is slow to answer");
+    assert.doesNotMatch(await page.innerText("body"), /shut down|has ended/);
+    server.kill("SIGCONT");
+    await sees("All servers are up");
+
+    server.kill();
+    await sees("If rehome open --sim has ended");
+    assert.doesNotMatch(await page.innerText("body"), /rehome down|rehome start/);
+  }));
+
+test("a record has all digits of its checksum, and stays while time is wound back or the view is left", async () => {
+  const { home, rehome, env } = makeHome();
+  try {
+    const run = join(home, "run");
+    rehome("sim", "--scenario", "subscriber-fails", "--topology", "small", "--seeds", "1", "--report", run);
+    const records = execFileSync(program, ["tcd", "--run", run, "--tail", "1000", "--json"], { env, encoding: "utf8" });
+    const file = pathToFileURL(rehome("report", run, "--replay").report).href;
+
+    const play = async ({ page, press }) => {
+      const cell = (name) => page.locator(".record tr", { has: page.getByText(name, { exact: true }) }).locator("td");
+      await press("End");
+      await page.getByRole("link", { name: "Calls" }).click();
+      await page.locator(".rows a").nth(5).click();
+      await page.locator(".rows tbody tr:nth-child(6)[aria-current=true]").waitFor();
+      assert.ok((await page.locator(".one-call").boundingBox()).y < 400, "a tap leads to the call");
+      const sum = await cell("RowChecksum").nth(1).innerText();
+      assert.match(records, new RegExp(`"RowChecksum": ?${sum}\\b`));
+
+      const newest = await page.locator(".rows a").first().innerText();
+      await page.getByTitle("Wind to this step").first().click();
+      await page.locator(".rows a", { hasText: newest }).first().waitFor({ state: "detached" });
+      assert.equal(await cell("RowChecksum").nth(1).innerText(), sum);
+
+      await page.getByRole("link", { name: "Cluster" }).click();
+      await page.getByRole("link", { name: "Calls" }).click();
+      assert.equal(await cell("RowChecksum").nth(1).innerText(), sum);
+    };
+    await offline(file, play, { viewport: { width: 390, height: 800 } });
+  } finally {
+    rmSync(home, { recursive: true });
+  }
+});
+
+test("two runs with two faults each are compared by the times of the fault that is shown", () =>
+  classroom([], async ({ page, home, rehome, sees }) => {
+    const faults = [
+      { at: "0s", for: "2s", fault: "crash", target: "sub1" },
+      { at: "8s", for: "2s", fault: "hang", target: "pg:active" },
+    ];
+    writeFileSync(join(home, "mine.yaml"), JSON.stringify({ name: "mine", title: "Two", topology: "small", faults }));
+    const play = (seed) => rehome("scenario", "run", join(home, "mine.yaml"), "--backend", "sim", "--seed", seed);
+    const [verdict] = [play("1"), play("2")];
+    const [own, worst] = [verdict.faults[0].timings.detect_ms, verdict.timings.detect_ms];
+    assert.ok(own < worst);
+
+    await page.getByRole("link", { name: "Runs" }).click();
+    for (const nth of [0, 1]) await page.getByRole("checkbox").nth(nth).check();
+    await page.getByRole("link", { name: "Compare these two" }).click();
+    await sees("after the first fault");
+    await sees(`noticed ${own} ms`);
+
+    const sides = rehome("report", verdict.run, "--against", verdict.run, "-o", join(home, "both.html"));
+    assert.match(readFileSync(sides.report, "utf8"), /each time is the worst over its faults/);
+  }));

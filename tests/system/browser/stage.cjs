@@ -65,8 +65,9 @@ exports.classroom = async (words, play, browsing = {}) => {
   try {
     const { value: url } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
     if (!url) throw new Error(`rehome ${all.join(" ")} printed no address`);
-    await exports.visit(url, (tools) => play({ ...tools, home, rehome }), browsing);
+    await exports.visit(url, (tools) => play({ ...tools, home, rehome, server }), browsing);
   } finally {
+    server.kill("SIGCONT"); // a test may have stopped it
     server.kill();
     await ended;
     rmSync(home, { recursive: true });

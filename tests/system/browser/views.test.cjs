@@ -285,3 +285,41 @@ test("the file that `rehome open` gives a browser leads to the page, which shows
     await page.goto(pathToFileURL(join(home, "open.html")).href);
     await sees("one cell each");
   }));
+
+test("Runs says which scenarios do not apply, and a reload shows the one that runs, and then its own cost", () =>
+  stage(SMALL, async ({ page, rehome, sees }) => {
+    const row = (hasText) => page.locator("tr", { hasText }).getByRole("button", { name: "Run", exact: true });
+    rehome("kill", "sub1");
+    rehome("start", "sub1");
+    await page.getByRole("link", { name: "Runs" }).click();
+    await sees("It does not apply to this site: the central controller has one side");
+    assert.ok(await row("the central controller has one side").first().isDisabled());
+
+    await row(/^The active PG side dies/).click();
+    await sees(/pg[ab] was killed/, 60000);
+    await page.reload();
+    await sees("Running rehome scenario run pg-side-fails --here");
+    await sees("Verdict: pass", 120000);
+
+    await page.getByRole("link", { name: "Open the run" }).click();
+    await sees("into the scenario");
+    await page
+      .locator(".news")
+      .getByText(/pg[ab] was killed/)
+      .waitFor();
+    assert.doesNotMatch(await page.innerText("body"), /sub1 was killed/);
+  }));
+
+test(
+  "on real processes an isolated node takes no requests, and its panel points to Cut",
+  { skip: process.getuid() !== 0 },
+  () =>
+    stage(["--topology", "classroom", "--backend", "netns"], async ({ page, sees, strike }) => {
+      await page.getByRole("link", { name: "Raft" }).click();
+      await strike("pub", "Isolate");
+      await sees("pub is unplugged, so no client reaches it");
+      for (const name of ["Write", "Local read", "Linearizable read"]) {
+        assert.ok(await page.getByRole("button", { name, exact: true }).isDisabled());
+      }
+    }),
+);

@@ -1,14 +1,16 @@
 // A button that runs a command, a button that copies the command, and the notice of its result. In a
 // simulation the button plays the same as a step of a scenario.
 import { signal } from "@preact/signals";
-import { reason, rehome, session } from "./api";
+import { get, reason, rehome, session } from "./api";
 import { Told } from "./Ending";
 import { notice } from "./notice";
 import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { link, route } from "./route";
 import { act, stepOf } from "./simulation";
-import type { Run } from "./types";
+import type { Run, Session } from "./types";
+
+const POLL_MS = 1000;
 
 /** Counts the commands that have ended. */
 export const commandsDone = signal(0);
@@ -19,15 +21,27 @@ const typed = (words: string[]) =>
     ...words.filter((word) => word !== "--no-wait").map((word) => (word.includes(" ") ? `'${word}'` : word)),
   ].join(" ");
 
-async function run(words: string[]) {
+async function run(words: string[], result = rehome<Partial<Run> | null | undefined>(...words)) {
   notice.value = { text: `Running ${typed(words)} …`, tone: "neutral" };
   try {
-    const { verdict, ending, run } = (await rehome<Partial<Run> | null>(...words)) ?? {};
+    const { verdict, ending, run } = (await result) ?? {};
     notice.value = verdict ? { text: `Verdict: ${verdict}.`, ending, tone: verdict, run: run?.split("/").pop() } : null;
   } catch (error) {
     notice.value = { text: reason(error), tone: "fail" };
   }
   commandsDone.value++;
+}
+
+/** Follows a run that began before this page was loaded. Its answer went to that earlier page. */
+export function awaitPlaying(words: string[]) {
+  const lastJudged = async () => (await get<{ runs: Run[] }>("runs")).runs.find((one) => one.verdict);
+  const result = async () => {
+    const before = await lastJudged();
+    while ((await get<Session>("session")).playing) await new Promise((wake) => setTimeout(wake, POLL_MS));
+    const after = await lastJudged();
+    return after?.run === before?.run ? null : after;
+  };
+  run(words, result());
 }
 
 async function copy(words: string[]) {

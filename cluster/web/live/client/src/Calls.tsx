@@ -60,7 +60,13 @@ function Ledger({ of, round, explain }: { of: string[]; round: number; explain: 
 /** What a code stands for, such as 13 in CallDisposition; undefined for a column without codes. */
 const meaningOf = (column: string, cell: Row[string] | undefined, explain: Explain) => explain(`${cell}`, column);
 
-function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
+/** On a narrow screen, the call is below the list. */
+const showCall = () => document.querySelector(".one-call")?.scrollIntoView();
+
+/** The record that was shown last. It stays when time is wound back to before it, or the view is left. */
+const shownRows = new WeakMap<Playback, Row>();
+
+function Rows({ rows, call, explain }: { rows: Row[]; call?: string; explain: Explain }) {
   return (
     <table class="rows">
       <thead>
@@ -75,13 +81,9 @@ function Rows({ rows, explain }: { rows: Row[]; explain: Explain }) {
       </thead>
       <tbody>
         {rows.toReversed().map((row) => (
-          <tr
-            key={row.RecoveryKey}
-            class={row.FailCause ? "worst" : ""}
-            aria-current={`${row.RecoveryKey}` === route.value.call}
-          >
+          <tr key={row.RecoveryKey} class={row.FailCause ? "worst" : ""} aria-current={`${row.RecoveryKey}` === call}>
             <td>
-              <a href={link({ ...route.value, call: `${row.RecoveryKey}` })}>
+              <a href={link({ ...route.value, call: `${row.RecoveryKey}` })} onClick={showCall}>
                 {new Date(Number(row.WallUs) / 1000).toISOString().slice(11, 23)}
               </a>
             </td>
@@ -118,8 +120,10 @@ function Records({
     () => rehome<{ rows: Row[] }>("tcd", "--tail", "100", "--before", until, ...of),
     200,
   );
-  const call = route.value.call ?? value?.rows.at(-1)?.RecoveryKey?.toString();
-  const row = value?.rows.find((one) => `${one.RecoveryKey}` === call);
+  const shown = shownRows.get(playback);
+  const call = route.value.call ?? (shown ?? value?.rows.at(-1))?.RecoveryKey?.toString();
+  const row = [...(value?.rows ?? []), shown].find((one) => one && `${one.RecoveryKey}` === call);
+  if (row) shownRows.set(playback, row);
   return (
     <div class="halves calls">
       <section>
@@ -136,14 +140,14 @@ function Records({
           )}
         </h2>
         {value?.rows.length ? (
-          <Rows rows={value.rows} explain={explain} />
+          <Rows rows={value.rows} call={call} explain={explain} />
         ) : (
           <p class="soft">
             <Prose text={error ?? (value && "There is no record yet.")} />
           </p>
         )}
       </section>
-      <section>
+      <section class="one-call">
         <h2>
           One call <small>click the time of a record for another</small>
         </h2>

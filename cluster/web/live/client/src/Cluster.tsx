@@ -2,7 +2,7 @@
 // latest events.
 import { signal } from "@preact/signals";
 import { Action, whyNot } from "./Action";
-import { isAway, powerHint } from "./api";
+import { isAway, isLate, powerHint } from "./api";
 import { Carpet } from "./Carpet";
 import { Diagram } from "./Diagram";
 import { News } from "./News";
@@ -111,11 +111,13 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
 
 /** `rehome down` ends the page's server too, so the last frame shows a shutdown half done. */
 function Unreachable({ frame, playback }: { frame: Frame; playback: Playback }) {
+  const gone = playback.simulated ? "The simulation has ended" : "The cluster is shut down, or out of reach";
+  const headline = isAway(playback.trouble.value) ? gone : "This page has had no news for some seconds";
   return (
     <div class="summary">
       <div class="headline neutral">
         <div>
-          <h1>The cluster is shut down, or out of reach</h1>
+          <h1>{headline}</h1>
           <p>Below is how it stood at {clock(frame, frame.at_us)} UTC.</p>
           <PowerHints playback={playback} />
         </div>
@@ -126,7 +128,7 @@ function Unreachable({ frame, playback }: { frame: Frame; playback: Playback }) 
 
 export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Playback }) {
   const all = census(frameProps);
-  const unreachable = !playback.recorded && isAway(playback.trouble.value);
+  const unreachable = !playback.recorded && [isAway, isLate].some((is) => is(playback.trouble.value));
   const choose = (name: string) => {
     chosen.value = chosen.value === name ? "" : name;
   };
@@ -154,7 +156,12 @@ export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Pl
       ) : (
         <section>
           <h2>What happened</h2>
-          <News items={frameProps.frame.news} frame={frameProps.frame} seek={playback.pauseAt} />
+          <News
+            items={frameProps.frame.news}
+            cut={frameProps.frame.news_cut}
+            frame={frameProps.frame}
+            seek={playback.pauseAt}
+          />
         </section>
       )}
     </div>

@@ -32,9 +32,10 @@ function Side({ playback, lead, rival, run }: { playback: Playback; lead: Playba
   const [from, until] = lead.window.value;
   const seek = (us: number) => lead.pauseAt(us - shift);
   const times = Object.entries(TIMES).flatMap(([key, name]) => {
-    const ms = run?.timings?.[key];
+    const ms = (run?.first_timings ?? run?.timings)?.[key];
     return typeof ms === "number" ? `${name} ${duration(ms * 1000)}` : [];
   });
+  const fault = run?.first_timings ? "the first fault" : "the fault";
   const theirs = rival.site.value?.settings ?? site.settings;
   const own = site.settings.filter((setting, i) => setting.value !== theirs[i]?.value);
   return (
@@ -42,8 +43,7 @@ function Side({ playback, lead, rival, run }: { playback: Playback; lead: Playba
       <h2>
         {run?.scenario || site.name} <span class={`pill ${run?.verdict}`}>{run?.verdict}</span>
         <small>
-          {duration(Math.abs(since))} {since < 0 ? "before" : "after"}{" "}
-          {playback.fault.value ? "the fault" : "the start"}
+          {duration(Math.abs(since))} {since < 0 ? "before" : "after"} {playback.fault.value ? fault : "the start"}
         </small>
       </h2>
       <p class="soft">{[dateOf(playback.run ?? ""), ...times].join(" · ")}</p>
@@ -62,7 +62,7 @@ function Side({ playback, lead, rival, run }: { playback: Playback; lead: Playba
       />
       <div class="both">
         <Carpet site={site} frame={frame} />
-        <News items={frame.news} frame={frame} seek={seek} />
+        <News items={frame.news} cut={frame.news_cut} frame={frame} seek={seek} />
       </div>
     </section>
   );

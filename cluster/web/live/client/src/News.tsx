@@ -8,17 +8,20 @@ const SIGNS = { plain: "·", fault: "✕", bad: "▼", good: "✓" };
 
 interface Props {
   items: NewsItem[];
+  /** Older items were dropped. */
+  cut: boolean;
   frame: Frame;
   seek: (us: number) => void;
   /** Show minutes to milliseconds instead of hours to seconds. */
   precise?: boolean;
 }
 
-export function News({ items, frame, seek, precise }: Props) {
+export function News({ items, cut, frame, seek, precise }: Props) {
   const timeOf = (us: number) => (precise ? clock(frame, us, 3).slice(3) : clock(frame, us));
   return (
     <div class="news">
       <ol>
+        {cut && <li class="soft">These are the last {items.length} lines. Wind back to see earlier ones.</li>}
         {items.map((item, i) => {
           const fault = items.findLast((other, k) => k < i && other.tone === "fault");
           const since = fault && item.tone !== "fault" ? item.at_us - fault.at_us : Infinity;

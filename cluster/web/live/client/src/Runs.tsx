@@ -11,12 +11,24 @@ export const useRuns = () => useAnswer(`${commandsDone.value}`, () => get<{ tota
 /** A run's name begins with its date. */
 export const dateOf = (run: string) => run.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d).*/, "$1-$2-$3 $4:$5:$6");
 
+interface Listed {
+  name: string;
+  title: string;
+  backends: string[];
+  does_not_apply?: string;
+}
+
+/** Why a scenario cannot be played in the running cluster; false if it can. */
+function lackOf({ backends, does_not_apply }: Listed): string | false {
+  if (does_not_apply) return `does not apply to this site: ${does_not_apply}`;
+  if (backends.every((backend) => backend === "sim")) return "is played only in the simulation";
+  return !backends.includes("local") && !session.value?.cuts && "needs rehome up --backend netns";
+}
+
 function Start({ watch }: { watch: () => void }) {
-  const { value, error } = useAnswer("", () =>
-    rehome<{ scenarios: { name: string; title: string; backends: string[] }[] }>("scenario", "list"),
+  const { value, error } = useAnswer(`${commandsDone.value}`, () =>
+    rehome<{ scenarios: Listed[] }>("scenario", "list", ...(session.value?.cluster ? ["--here"] : [])),
   );
-  const lacks = (backends: string[]) =>
-    !backends.includes("local") && !session.value?.cuts && "this needs rehome up --backend netns";
   return (
     <section>
       <h2>
@@ -37,13 +49,16 @@ function Start({ watch }: { watch: () => void }) {
           </tr>
           {value?.scenarios.map((s) => (
             <tr key={s.name}>
-              <td>{s.title}</td>
+              <td>
+                {s.title}
+                {lackOf(s) && <p class="soft">It {lackOf(s)}.</p>}
+              </td>
               <td>
                 <Action
                   playback={null}
                   label="Run"
                   words={["scenario", "run", s.name, "--here"]}
-                  lacks={lacks(s.backends)}
+                  lacks={lackOf(s) && `it ${lackOf(s)}`}
                   before={watch}
                 />
               </td>

@@ -57,7 +57,10 @@ function Moment({ playback, frame, live }: FrameProps & { playback: Playback; li
       </span>
     );
 
-  const ago = playback.recorded ? `${duration(frame.at_us - frame.begin_us)} into the run` : `${duration(behind)} ago`;
+  const whole = playback.site.value?.rehearsed_us === frame.begin_us ? "scenario" : "run";
+  const ago = playback.recorded
+    ? `${duration(frame.at_us - frame.begin_us)} into the ${whole}`
+    : `${duration(behind)} ago`;
   return (
     <span class="moment">
       <b>{clock(frame, frame.at_us, live ? 0 : 3)}</b> UTC{live ? " · drag the bar to wind back" : `, ${ago}`}

@@ -1,6 +1,7 @@
 // Requests to the server, and a hook that holds the answer of one.
 import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
+import { parseExactly } from "./exact";
 import { isReplay, replayed, replayedCommand } from "./replay";
 import { query, route, token } from "./route";
 import type { Session } from "./types";
@@ -15,17 +16,28 @@ export function powerHint(name: string): string | undefined {
 }
 
 const SILENT = "The server of this page does not answer.";
+const LATE = "The server of this page is slow to answer, so what the page shows may be out of date.";
 export const isAway = (message: string) => message.startsWith(SILENT);
+export const isLate = (message: string) => message.startsWith(LATE);
 
-/** The message to show when the server does not answer. */
-export function away(): string {
-  const past = "What it shows is out of date. After `rehome down` and `rehome up`, run `rehome open` again.";
-  if (!session.peek()?.machines) return `${SILENT} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
-
+function machineAdvice(): string {
   const hint = powerHint(poweredOff.peek());
   const power = hint ? ` If it ran on the machine of ${poweredOff.peek()}, run \`${hint}\`.` : "";
-  return `${SILENT}${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
+  return `${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
 }
+
+/** The message to show when a connection to the server has failed. */
+export function away(): string {
+  const { simulated, machines } = session.peek() ?? {};
+  if (simulated) return `${SILENT} If \`rehome open --sim\` has ended, run it again, and open its new address.`;
+  if (machines) return SILENT + machineAdvice();
+
+  const past = "What it shows is out of date. After `rehome down` and `rehome up`, run `rehome open` again.";
+  return `${SILENT} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
+}
+
+/** The message to show when the server is only silent, as a busy machine is, or one without power. */
+export const late = () => (session.peek()?.machines ? LATE + machineAdvice() : LATE);
 
 /** A URL with the token in its query, for links and streams, which cannot send a header. */
 export const address = (path: string, values: object = {}) => `api/v1/${path}?${query({ ...values, token })}`;
@@ -51,7 +63,7 @@ export async function get<T>(path: string, values: object = {}, init: RequestIni
   const response = await fetch(`api/v1/${path}?${query(values)}`, { ...init, headers }).catch(() => {
     throw new Error(away());
   });
-  const body = await response.json();
+  const body = path === "commands" ? parseExactly(await response.text()) : await response.json();
   if (!response.ok) throw new Error(body.error);
   return body;
 }

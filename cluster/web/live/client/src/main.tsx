@@ -1,7 +1,7 @@
 // The page layout: the views, the keyboard shortcuts, and warnings about the recording.
 import { render } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { Notice } from "./Action";
+import { awaitPlaying, Notice } from "./Action";
 import { get, reason, session } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
@@ -15,6 +15,7 @@ import { Prose } from "./Prose";
 import { type Playback, usePlayback } from "./playback";
 import { Replication } from "./Replication";
 import { dateOf, Runs } from "./Runs";
+import { chosen as chosenInRaft } from "./raft/nodes";
 import { Raft } from "./raft/Raft";
 import raftStyle from "./raft/raft.css";
 import { holdsRun, isCourse, isReplay } from "./replay";
@@ -65,7 +66,7 @@ function onKey(e: KeyboardEvent, playback: Playback | null, onStage: boolean) {
   const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
   const view = Object.keys(VIEWS)[Number(e.key) - 1];
   const action = TIME_KEYS[e.key]?.[2];
-  if (taken || e.ctrlKey || e.metaKey || e.altKey) return;
+  if ((taken && e.key !== "Escape") || e.ctrlKey || e.metaKey || e.altKey) return;
   if (isCourse && !playback) return onContentsKey(e);
 
   const place = placeOf(playback);
@@ -78,7 +79,10 @@ function onKey(e: KeyboardEvent, playback: Playback | null, onStage: boolean) {
   if (onStage) return;
 
   if (view && hasView(view, playback)) location.hash = link({ view, run: route.value.run });
-  if (e.key === "Escape") chosen.value = "";
+  if (e.key === "Escape") {
+    chosen.value = "";
+    chosenInRaft.value = {};
+  }
   if (action && playback) {
     e.preventDefault();
     action(playback);
@@ -267,6 +271,7 @@ get<Session>("session").then(
   (answer) => {
     session.value = answer;
     render(<App />, document.body);
+    if (answer.playing) awaitPlaying(answer.playing);
   },
   (error) =>
     render(

@@ -59,7 +59,9 @@ export class Playback {
     return [left, left + span];
   });
   /** Whether every Raft message is recorded; only such runs record election timers. */
-  readonly traced = computed(() => !!this.head.value?.raft.nodes.some((node) => node.timer_from_us));
+  readonly traced = computed(
+    (): boolean => this.simulated || !!this.head.value?.raft.nodes.some((node) => node.timer_from_us),
+  );
   /** The first fault since the scenario began. */
   readonly fault = computed(() =>
     this.timeline.value.faults.find((f) => f.from_us >= (this.site.value?.rehearsed_us ?? 0)),

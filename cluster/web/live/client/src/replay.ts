@@ -1,5 +1,6 @@
 // A replay file: answers the page's requests from the parts that `rehome report --replay` or
 // `--lessons` has put into the document. The frames are the server's; this only unpacks them.
+import { parseExactly } from "./exact";
 import type { Frame, Message, Part, Replicated, Session, Site, Stop, Timeline, Verdict } from "./types";
 
 interface Index {
@@ -40,7 +41,8 @@ export const holdsRun = (run?: string) => document.getElementById(idOf("index-0"
 async function unpack<T>(name: string): Promise<T> {
   const binary = atob(document.getElementById(name)?.textContent ?? "");
   const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
-  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate"))).json();
+  const unpacked = new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")));
+  return name.startsWith("calls-") ? parseExactly(await unpacked.text()) : unpacked.json();
 }
 
 const parts = new Map<string, Promise<unknown>>();

@@ -50,6 +50,11 @@ export function act(playback: Playback, action: Step) {
   });
 }
 
+function mayDiscard(playback: Playback): boolean {
+  const isUnsaved = !!playback.simulation.peek()?.actions && saved.peek()?.state !== stateOf(playback);
+  return !isUnsaved || confirm("Discard what you have done by hand? To keep it, cancel, and press Save first.");
+}
+
 /** Begins again: with a lesson, or for "" with what the command line named. */
 export function openLesson(playback: Playback, lesson: string, entry: Route = {}) {
   playback.playing.value = false;
@@ -58,6 +63,8 @@ export function openLesson(playback: Playback, lesson: string, entry: Route = {}
     history.pushState(null, "", link(route.peek()));
     return;
   }
+
+  if (!mayDiscard(playback)) return;
 
   playback.inOrder(async () => {
     playback.entry = entry;

@@ -1,6 +1,6 @@
 // The stream of the newest frames, which is opened again when it falls silent.
 import type { Signal } from "@preact/signals";
-import { address, away, refusalOf } from "./api";
+import { address, away, late, refusalOf } from "./api";
 import type { Frame } from "./types";
 
 const SILENT_MS = 2000;
@@ -9,6 +9,8 @@ export class Stream {
   private source: EventSource | null = null;
   private painting = 0;
   private heard = performance.now();
+  /** The open stream has sent nothing yet, although a server sends a frame at once. */
+  private unanswered = false;
 
   constructor(
     private readonly take: (frame: Frame) => void,
@@ -30,7 +32,7 @@ export class Stream {
       this.heard = performance.now();
     }
     if (document.hidden || this.source) return;
-    if (silent && !this.refusal.peek()) this.trouble.value = away();
+    if (silent && this.unanswered && !this.refusal.peek()) this.trouble.value ||= late();
 
     this.open();
   }
@@ -38,6 +40,7 @@ export class Stream {
   private open() {
     const source = new EventSource(address("frames"));
     this.source = source;
+    this.unanswered = true;
 
     source.onerror = async () => {
       // EventSource closes after an HTTP error, but retries after a lost connection.
@@ -51,6 +54,7 @@ export class Stream {
 
     source.onmessage = (message) => {
       this.heard = performance.now();
+      this.unanswered = false;
       this.trouble.value = "";
       this.refusal.value = "";
       cancelAnimationFrame(this.painting); // a slow screen skips frames, and never falls behind

@@ -9,6 +9,8 @@ export interface Session {
   /** By process: the command that switches its machine on, where the page cannot. */
   power_hints: Record<string, string>;
   cannot_break: string | null;
+  /** The command of a scenario or chaos run that a page has started, while it runs. */
+  playing?: string[] | null;
   /** The cluster runs in virtual time, which passes only on request. */
   simulated: boolean;
 }
@@ -313,6 +315,9 @@ export interface Frame {
   terms: { term: number; at_us: number; leader: string }[];
   news: NewsItem[];
   raft_news: NewsItem[];
+  /** The list has dropped its oldest items. */
+  news_cut: boolean;
+  raft_news_cut: boolean;
   raft: RaftView;
   /** Of a simulation: rises with every frame, also when its time goes back. */
   revision?: number;
@@ -355,6 +360,8 @@ export interface Run {
   /** The runs of release 1.0.0 and earlier have none. */
   ending?: Ending;
   timings?: Record<string, number | null>;
+  /** Of a run with several faults: those of the first. */
+  first_timings?: Record<string, number | null>;
 }
 
 /** What the views draw. */

@@ -124,6 +124,22 @@ TEST_WITH(test_effects__the_time_of_a_kept_call_is_no_outage, set_up, tear_down)
     assert_int_equal(any->logouts.total_us, (8 * 3000 + 1000 + 1400) * GOOD_MS);
 }
 
+TEST_WITH(test_effects__a_phone_that_registers_anew_at_the_fault_is_out_from_then_on, set_up,
+          tear_down)
+{
+    find();
+    const struct effects_outages usual = cost->devices;
+    effects_deinit(&all);
+    history_free(&good);
+
+    lose_idle_phone(GOOD_PHONES, GOOD_FAULT - 500 * GOOD_MS);
+    good_events[good.events_n - 1].reason = REASON_ORDERED;
+    find();
+
+    assert_int_equal(cost->devices.hit, usual.hit);
+    assert_int_equal(cost->devices.total_us, usual.total_us);
+}
+
 TEST_WITH(test_effects__phones_are_out_while_their_server_hangs_unnoticed, set_up, tear_down)
 {
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", LATER);

@@ -33,8 +33,8 @@ TEST(test_playback__a_seek_applies_each_earlier_event_exactly_once)
 
     small_topology(&topology);
     assert_int_equal(runfile_open(":memory:", &topology, &file), ERR_OK);
-    playback_init(
-        &t, &(struct playback_config){file, &topology, FROM_US, 0, 2 * dashboard_size(&topology)});
+    playback_init(&t, &(struct playback_config){file, &topology, FROM_US, 0,
+                                                2 * dashboard_size(&topology), 0});
 
     int64_t shown_us = FROM_US;
     for (uint32_t i = 0; i < EVENTS; i++) {

@@ -25,7 +25,7 @@ export function roleOf({ shows }: Place, node: Node): string {
 
 export function noteOf(place: Place, node: Node): string {
   if (place.shows("registry")) return `registry: phone at ${appliedOf(place, node, "node") ?? "…"}`;
-  if (place.shows("forwards")) return `holds: ${appliedOf(place, node, "forward") ?? "nothing"}`;
+  if (place.shows("forwards")) return `applied: ${appliedOf(place, node, "forward") ?? "nothing"}`;
 
   // A vote of an earlier term would read as one in this election.
   const outdated = place.frame.processes.some((other) => (other.raft?.term ?? 0) > node.raft.term);

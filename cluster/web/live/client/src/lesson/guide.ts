@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
 import type { Playback } from "../playback";
-import { isCourse, isReplay } from "../replay";
+import { isCourse } from "../replay";
 import { link, type Route, route } from "../route";
 import { openLesson } from "../simulation";
 import type { FrameProps, Lesson, LessonStep, Message, Panel, Part, Simulation } from "../types";
@@ -137,16 +137,16 @@ export class Guide {
   };
 }
 
-/** A guide for the place. In a file, the address follows the step, so that it can be copied. */
+/** A guide for the place. The address follows the step, so that it can be copied or reloaded. */
 export function useGuide(place: Place): Guide {
   const guide = new Guide(place);
   const { playback, nth, simulation } = place;
 
   useLayoutEffect(() => {
-    const { run, view, call } = route.peek();
+    const { run, view, call, other } = route.peek();
     if (guide.atEnd && simulation) finished.add(simulation.scenario);
-    if (isReplay && run === playback.run) history.replaceState(null, "", link({ run, view, call, step: `${nth + 1}` }));
-  }, [playback, nth, guide.atEnd]);
+    if (run === playback.run && !other) history.replaceState(null, "", link({ run, view, call, step: `${nth + 1}` }));
+  }, [playback, nth, guide.atEnd, route.value.view]);
   return guide;
 }
 

@@ -78,10 +78,12 @@ const isOfEra = (node: Node, index: number) => Math.floor(index / ERA) === Math.
 
 function cellOf(place: Place, node: Node, index: number, leader?: Node): Cell {
   const { shows, lesson, since } = place;
+  // Entries that conflict may have the same label, so only their terms tell them apart.
+  const conflicts = index >= (place.frame.raft.conflict_at ?? Infinity);
   const boxOf = (look: Box["look"], term?: number): Box => ({
     look,
     label: shows("grid") ? "" : labelOf(place, index, term),
-    term: shows("grid") || (shows("terms") && index !== lesson.setup) ? term : undefined,
+    term: shows("grid") || conflicts || (shows("terms") && index !== lesson.setup) ? term : undefined,
   });
 
   const state = isOfEra(node, index) && stateOf(node, index);

@@ -7,7 +7,7 @@ import { Cuts, nothingToStart } from "../Panel";
 import type { Playback } from "../playback";
 import { act } from "../simulation";
 import type { FrameProps, Message } from "../types";
-import { duration, isRaftOnly } from "../words";
+import { duration } from "../words";
 import { fateOf, inFlight, isRead, kindOf, nameOf } from "./flight";
 import { chosen, type Node, nodesOf } from "./nodes";
 
@@ -77,7 +77,9 @@ function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
   const spare = node.raft.member === "spare";
   // A node that the others cannot reach still answers its own clients.
   const stopped = node.stopped && node.role !== "unreachable" && `${name} is ${node.role}`;
-  const idle = stopped || (spare && `${name} is a spare`);
+  // On real processes, an unplugged node cannot hear its clients either.
+  const unplugged = node.isolated && !playback.simulated && `${name} is unplugged`;
+  const idle = stopped || unplugged || (spare && `${name} is a spare`);
   const noTimer = (node.role === "leader" || node.role === "standby") && `a ${node.role} has no election timer`;
   const noCuts = !session.value?.cuts && "this needs rehome up --backend netns";
   const [number, value] = nextWrite({ site, frame, playback });
@@ -88,8 +90,7 @@ function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
     <>
       <div class="actions">
         {button("Kill", ["kill", name, "--how", "crash", "--no-wait"], node.role === "down" && stopped)}
-        {/* Other sites have this button in the view Cluster. */}
-        {isRaftOnly(site) && button("Hang", ["kill", name, "--how", "hang", "--no-wait"], stopped)}
+        {button("Hang", ["kill", name, "--how", "hang", "--no-wait"], stopped)}
         {button(
           node.isolated && !node.stopped ? "Reconnect" : "Restart",
           ["start", name, "--no-wait"],
@@ -115,6 +116,12 @@ function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
         {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle)}
         {button(spare ? "Add" : "Remove", ["raft", spare ? "add" : "remove", name, "--no-wait"], spare && stopped)}
       </div>
+      {unplugged && (
+        <p class="soft">
+          {unplugged}, so no client reaches it. To write and read at a node that is cut off, press Reconnect, and then
+          Cut.
+        </p>
+      )}
       <Cuts
         key={name}
         playback={playback}

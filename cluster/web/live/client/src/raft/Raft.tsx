@@ -58,7 +58,7 @@ export function Raft(props: FrameProps & { playback: Playback }) {
           {playback.traced.value && <h2>In flight</h2>}
           {playback.traced.value && <InFlight {...props} />}
           <h2>Votes and catch-ups</h2>
-          <News items={frame.raft_news} frame={frame} seek={playback.pauseAt} precise />
+          <News items={frame.raft_news} cut={frame.raft_news_cut} frame={frame} seek={playback.pauseAt} precise />
           <LastStep {...props} />
         </section>
       </div>
