@@ -41,12 +41,28 @@ calls_begin() {
 
 @test "two scenarios in a row are each charged with their own records, and replay their own spans" {
     cd "$BATS_TEST_TMPDIR"
+    play() {
+        cat >own.yaml <<END
+name: own
+title: One process dies under calls
+topology: small
+given:
+  - {step: healthy, within: 60s, text: all is well}
+  - {step: traffic, count: 20, within: 30s, text: calls are up}
+faults: [{at: 0s, for: 1s, fault: crash, target: "$1"}]
+then: [{step: paired, within: 30s, text: both sides are back}]
+finally:
+  - {step: traffic_off, within: 5s, text: no new calls}
+  - {step: quiet, within: 90s, text: all calls are over}
+END
+        "$REHOME" scenario run ./own.yaml --here --json
+    }
     "$REHOME" up --topology small --quiet
-    eventually 20 calls_begin
+    "$REHOME" wait 'calls.media_flowing >= 10' --timeout 60s
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
-    "$REHOME" scenario run pg-side-fails --here --json >first.json
-    "$REHOME" scenario run subscriber-fails --here --json >second.json
+    play pg:active >first.json
+    play sub1 >second.json
     "$REHOME" tcd --check --tail 1 --json >all.json
 
     # No record is charged twice, and those of the kill by hand are charged to neither.
