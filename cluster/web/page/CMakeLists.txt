@@ -56,5 +56,6 @@ rehome_library(page
 target_link_libraries(rehome_page PUBLIC m)
 
 rehome_test(report USES page good_files)
+rehome_test(report_here USES page good_files)
 
 set_source_files_properties(recording_judge.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")

@@ -18,15 +18,13 @@ static char dir[GOOD_PATH];
 static json_t *answer;
 static enum verdict verdict;
 static const json_t *missed; /* the scenario steps that timed out, if any */
-static int64_t began_us;     /* of a scenario on a cluster that was up before */
 
 static void judge_run(void)
 {
     const struct runfile_scenario rehearsal = {.scenario = "subscriber-fails",
                                                .title = "A subscriber & its phones",
                                                .seed = 7,
-                                               .steps = missed,
-                                               .from_us = began_us};
+                                               .steps = missed};
     good_run_finish();
     good_files_folder(dir);
     good_files_database(dir);
@@ -675,43 +673,6 @@ TEST(test_report__events_before_the_start_of_a_run_are_not_judged)
     assert_int_equal(number("ledger", "calls"), 0);
     assert_string_equal(verdict_of("LIVE-1"), "inconclusive");
 
-    tear_down();
-}
-
-/* The fault has cut the records and preserved the legs, whose talks go on in the scenario. */
-TEST(test_report__a_scenario_is_not_charged_with_the_cost_of_an_earlier_fault)
-{
-    good_run_make();
-    began_us = GOOD_FAULT + 2000 * GOOD_MS;
-    assert_true(good_legs[GOOD_LEG_KEPT].end_us > began_us);
-    good_legs[GOOD_LEG_DONE].gap_us = 90 * GOOD_MS;
-    good_run_event(EVENT_CALL_PRESERVED, GOOD_FLEET, GOOD_FAULT + 6 * GOOD_MS)->device =
-        good_legs[GOOD_LEG_KEPT + 1].device;
-    judge_run();
-
-    assert_int_equal(number("ledger", "truncated"), 0);
-    assert_int_equal(number("ledger", "calls"), number("ledger", "ok"));
-    assert_int_equal(number("calls", "preserved"), 0);
-    assert_true(number("calls", "media_gap_max_ms") < 90);
-    assert_string_equal(verdict_of("TCD-1"), "pass");
-
-    char *report = read_report();
-    assert_non_null(strstr(report, "the standard checks also cover the"));
-    assert_null(strstr(report, "that a fault explains"));
-    assert_null(strstr(report, "node_down"));
-    free(report);
-    tear_down();
-}
-
-TEST(test_report__a_record_that_was_lost_before_a_scenario_fails_it)
-{
-    good_run_make();
-    began_us = GOOD_RETURN;
-    good_rows[GOOD_ROW_DONE] = good_rows[--good.rows_n];
-    judge_run();
-
-    assert_string_equal(verdict_of("TCD-1"), "fail");
-    assert_int_equal(number("ledger", "lost"), 1);
     tear_down();
 }
 
