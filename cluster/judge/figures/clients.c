@@ -303,7 +303,8 @@ void clients_take(struct clients *all, const struct site_state *s, const struct 
 
 void clients_forget(struct clients *all, int64_t from_us)
 {
-    for (struct clients_one *c = all->at; c < all->at + all->n; c++) {
+    for (uint32_t i = 0; i < all->n; i++) {
+        struct clients_one *c = &all->at[i];
         c->absences = c->stranded;
         c->absence = 0;
         c->longest_us = TIMINGS_NONE;

@@ -164,21 +164,27 @@ static void take_client(struct run_figures *f, const struct event *e)
     }
 }
 
-/* What an event before the scenario has cost belongs to an earlier fault. */
+/* What was lost before the scenario belongs to an earlier fault. */
 static void disown(struct run_figures *f, const struct event *e)
 {
+    if (e->at.us >= f->rehearsed_us) {
+        f->has_begun = true;
+        clients_forget(&f->clients, f->rehearsed_us);
+        return;
+    }
+
     const bool preserves = e->kind == EVENT_CALL_PRESERVED ||
                            (e->kind == EVENT_DEVICE_LOST && event_device_lost_in_call(e));
     if (preserves && e->device.v <= f->details.devices_n) {
         f->preserved_us[e->device.v] = e->at.us;
     }
-    if (f->clients.absences_n > 0) {
-        clients_forget(&f->clients, f->rehearsed_us);
-    }
 }
 
 static void take_event(struct run_figures *f, const struct event *e)
 {
+    if (!f->has_begun) {
+        disown(f, e);
+    }
     if (e->at.us >= f->resume_us) {
         f->resume_us = INT64_MAX;
         effects_resume(&f->effects);
@@ -200,9 +206,6 @@ static void take_event(struct run_figures *f, const struct event *e)
     take_client(f, e);
     note_election(f, e);
     replication_take(&f->replication, &f->effects.state, e);
-    if (e->at.us < f->rehearsed_us) {
-        disown(f, e);
-    }
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
         add_sample(f, e->at.us);

@@ -52,7 +52,7 @@ struct run_figures {
     /* The remaining fields are private. */
     struct tradeoff_counter counter;
     int64_t election_us; /* the first that began under a schedule of the workload; 0: none */
-    bool has_fault;
+    bool has_begun, has_fault;
     struct dropped_calls dropped;
     int64_t term; /* the highest that a node has reported */
     size_t samples_room;

@@ -58,7 +58,8 @@ static void close_entries(struct site_state *s, const struct faults *faults)
     const struct topology *t = s->topology;
     for (uint32_t g = 0; g < t->gateways_n; g++) {
         uint32_t lost = 0;
-        for (const struct fault *f = faults->at; f < faults->at + faults->n; f++) {
+        for (uint32_t i = 0; i < faults->n; i++) {
+            const struct fault *f = &faults->at[i];
             lost |= f->kind == FAULT_ENTRY ? ingress_bit(&t->gateways[g], f->entry) : 0;
         }
         s->devices[topology_gateway(t, g).v].closed = !ingress_is_open(&t->gateways[g], lost);

@@ -132,7 +132,7 @@ test("the lesson on reads marks the stale ones, and shows two leaders with their
       await page.goto(`${pathToFileURL(file).href}#run=stale-read&step=7`);
       await sees("Stale: it missed 22");
       const leaders = await page.locator(".machine.is-leader").allTextContents();
-      assert.deepEqual(leaders, ["S1leaderterm 2holds: 21", "S2leaderterm 3holds: 22"]);
+      assert.deepEqual(leaders, ["S1leaderterm 2applied: 21", "S2leaderterm 3applied: 22"]);
 
       await page.keyboard.press("ArrowRight");
       await page.locator(".requests .inconclusive", { hasText: "refused" }).waitFor();
