@@ -138,14 +138,22 @@ static int refuse_command(const char *word, const char *argument_or_null)
     const bool has_argument = argument_or_null != NULL && argument_or_null[0] != '-';
     char next[ADVICE_MAX] = "";
     add_meant(word, has_argument ? argument_or_null : NULL, next);
+
+    /* Other tools join words, as in `clock-skew`. The first one says most. */
+    char first[NEAREST_LEN];
+    snprintf(first, sizeof first, "%.*s", (int)strcspn(word, "-_"), word);
+    if (next[0] == '\0' && mistyped(first) == NULL) {
+        add_meant(first, NULL, next);
+    }
     if (next[0] != '\0') {
         return outcome_error(OUTCOME_USAGE, next + strlen(NEXT_GAP), "there is no command '%s'",
                              word);
     }
 
-    if (mistyped(word) != NULL) {
+    if (mistyped(first) != NULL) {
         return outcome_error(OUTCOME_USAGE, "rehome --help",
-                             "there is no command '%s'; the nearest is '%s'", word, mistyped(word));
+                             "there is no command '%s'; the nearest is '%s'", word,
+                             mistyped(first));
     }
 
     struct explain_found found[EXPLAIN_FOUND_MAX];

@@ -58,6 +58,8 @@ widest() {
     run "$REHOME" statsu
     [ "$status" = 64 ]
     [[ "$output" == *"'status'"* ]]
+    run -64 "$REHOME" clock-skew
+    [[ "$output" == *"the nearest is 'clock'"* ]]
 }
 
 @test "a commonly guessed command, such as stop or run, suggests the real command" {
