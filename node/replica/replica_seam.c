@@ -117,11 +117,16 @@ static void drop(struct raft_message *message)
 /* Strip the entries that our snapshot already covers from an AppendEntries. libraft 0.22.1 denies
  * having a compacted previous entry, until the leader has backed up to index 1. It then takes the
  * old entries for new ones, appends them after its last entry, and dereferences NULL
- * (checkConflictingEntries, recvAppendEntries). */
+ * (checkConflictingEntries, recvAppendEntries).
+ *
+ * The entry at `offset` is compacted too. libraft knows its term only if the snapshot ends
+ * there. */
 static void skip_compacted(const struct replica *r, struct raft_append_entries *m)
 {
     const struct raft_trail *trail = &r->raft.trail;
-    if (m->prev_log_index >= trail->offset || r->raft.snapshot.installing) {
+    const bool is_known =
+        m->prev_log_index > trail->offset || m->prev_log_index >= trail->snapshot.index;
+    if (is_known || r->raft.snapshot.installing) {
         return;
     }
 
