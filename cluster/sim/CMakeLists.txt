@@ -4,7 +4,8 @@ rehome_library(sim
         audit/audit_agents.c
         audit/audit_calls.c
         audit/audit_clients.c
-        audit/audit_commit.c audit/audit_controller.c
+        audit/audit_commit.c
+        audit/audit_controller.c
         audit/audit_devices.c
         audit/audit_duplex.c
         audit/audit_entries.c
@@ -27,6 +28,7 @@ rehome_library(sim
         audit/audit_node.c
         audit/audit_opc.c
         audit/audit_opc_input.c
+        audit/audit_paper.c
         audit/audit_pg.c
         audit/audit_providers.c
         audit/audit_raft.c

@@ -186,12 +186,11 @@ struct instant node_op_deadline(const struct node *n)
 
 /* ---- Status ---- */
 
-static void status(struct node *n, struct proc_id peer, uint64_t id)
+void node_op_status(const struct node *n, struct msg_op_node_status *ret)
 {
     const struct replica *r = member_replica(&n->member);
     const struct callmanager *cm = &n->callmanager;
-    struct msg_op_node_status s = {.id = id,
-                                   .raft = replica_state(r),
+    struct msg_op_node_status s = {.raft = replica_state(r),
                                    .leader = replica_leader(r),
                                    .term = replica_term(r),
                                    .commit = replica_committed(r),
@@ -229,8 +228,14 @@ static void status(struct node *n, struct proc_id peer, uint64_t id)
         s.rss_kib = n->config.memory_kib();
     }
 
+    *ret = s;
+}
+
+static void status(struct node *n, struct proc_id peer, uint64_t id)
+{
     struct msg *m = answer(n, MSG_OP_NODE_STATUS);
-    m->op_node_status = s;
+    node_op_status(n, &m->op_node_status);
+    m->op_node_status.id = id;
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
 

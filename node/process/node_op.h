@@ -5,6 +5,8 @@
 #include "node/process/node.h"
 
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg);
+/* What the node answers when it is asked for its status. */
+void node_op_status(const struct node *n, struct msg_op_node_status *ret);
 /* Whether it asks for one forward or setting. That waits for the poll at the end of the turn. */
 bool node_op_is_read(const struct msg *msg);
 /* The result of an operator's proposal or linearizable read. */

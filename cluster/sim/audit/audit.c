@@ -190,6 +190,7 @@ void audit_look(struct audit *a)
             look_beyond_safety(a, id);
         }
     }
+    audit_replica_compare(a);
 }
 
 /* -- What the processes do. -- */
@@ -305,9 +306,15 @@ void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg)
     }
 }
 
+bool audit_is_broken(const struct audit *a)
+{
+    return a != NULL && a->rules.broken[0] != '\0';
+}
+
 void audit_judge(struct audit *a, struct check_result *ret)
 {
     audit_records_judge(a);
+    audit_replica_compare(a);
 
     const struct audit_rules *r = &a->rules;
     *ret = (struct check_result){.id = AUDIT_CHECK,

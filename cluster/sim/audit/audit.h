@@ -40,6 +40,9 @@ void audit_wiped(struct audit *a, struct proc_id proc); /* its disk is about to 
 void audit_stored(struct audit *a, struct proc_id by, const struct msg *msg);
 int64_t audit_deadline_us(const struct audit *a);
 
+/* Whether a rule has been broken so far. */
+bool audit_is_broken(const struct audit *a);
+
 /* Call at the deadline, between the turns of the processes. */
 void audit_look(struct audit *a);
 /* Call after the fleets have stopped. A failure names the first rule that was broken and what it

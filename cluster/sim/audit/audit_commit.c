@@ -81,6 +81,10 @@ void audit_commit_judge(struct audit_node *n)
         judge_entry(n, (struct audit_entry){commit, replica_seam_term_at(r, commit)}, members);
     }
 
+    if (r->raft.state == RAFT_LEADER) {
+        audit_paper_leads(n, n->raft.proven);
+    }
+
     n->raft.proven = commit;
     n->raft.members = members;
     n->audit->committed = max(n->audit->committed, commit);

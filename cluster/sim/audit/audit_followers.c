@@ -34,7 +34,7 @@ static struct audit_peer *follower_of(struct audit_node *n, uint64_t id)
     struct audit_peer *f = &n->peers[id];
     if (f->term != replica_of(n)->raft.current_term) {
         f->term = replica_of(n)->raft.current_term;
-        f->heard_ms = f->stored = f->less_since_ms = 0;
+        f->heard_ms = f->stored = f->less_since_ms = f->probed_from = 0;
         f->lacked = 0;
     }
     return f;
@@ -52,6 +52,10 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, b
         }
     }
 
+    if (refuses && (f->probed_from == 0 || stored < f->probed_from)) {
+        f->probed_from = stored + 1;
+    }
+
     f->heard_ms = now;
     if (stored >= f->stored) {
         if (!refuses) {
@@ -60,6 +64,18 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, b
         f->less_since_ms = 0;
     } else if (refuses && f->less_since_ms == 0) {
         f->less_since_ms = now;
+    }
+}
+
+void audit_followers_judge_match(struct audit_node *n, uint64_t id)
+{
+    const struct audit_peer *f = follower_of(n, id);
+    raft_index match = 0;
+    if (raft_match_index(&replica_of(n)->raft, id, &match) == 0) {
+        audit_rule_safety(n->c, match <= f->stored,
+                          "a leader counts entries that a follower has not confirmed in its term: "
+                          "the match of %s is %llu, and it has confirmed entry %" PRIu64,
+                          audit_node_name(n, id), match, f->stored);
     }
 }
 
@@ -87,7 +103,11 @@ void audit_followers_traced(struct audit_node *n, const struct event *e)
         f->progress = (enum progress)e->value;
         f->progress_match = match;
     } else {
-        audit_rule_always(n->c, e->value2 > e->value && (uint64_t)e->value2 <= replica_last(r) + 1,
+        /* The next index goes back, and the match stays, if a refusal was overtaken by a
+         * confirmation, or if the follower has lost its log. */
+        const bool follows_match =
+            e->value2 > e->value || (f->probed_from != 0 && (uint64_t)e->value2 >= f->probed_from);
+        audit_rule_always(n->c, follows_match && (uint64_t)e->value2 <= replica_last(r) + 1,
                           "the logged next index is not between the match and the end: "
                           "%s has the match %" PRId64 " and the next index %" PRId64
                           ", and the log ends at %" PRIu64,

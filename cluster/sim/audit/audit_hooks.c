@@ -197,6 +197,7 @@ static void on_read(void *context, struct instant now, uint64_t tag, enum reason
                           "a read is allowed before its index is applied: "
                           "its index is %" PRIu64 ", and entry %" PRIu64 " is applied",
                           index, replica_applied(&m->replica));
+        audit_paper_read(n, tag, index);
     } else {
         audit_rule_always(n->c, n->member.oldest_read.us <= now.us - m->give_up.us,
                           "a read is given up too early");

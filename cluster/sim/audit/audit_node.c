@@ -66,6 +66,12 @@ void audit_node_traced(struct audit *a, const struct event *e)
         start(a, n, e->proc);
     }
 
+    /* No step of an exercise damages a disk, so its servers have no reason to give up. */
+    if (e->kind == EVENT_PROCESS_STOP && a->rules.scope == AUDIT_RAFT) {
+        audit_rule_always(n->c, e->text[0] == '\0', "a server stops itself: its error is '%s'",
+                          e->text);
+    }
+
     audit_raft_traced(n, e);
     audit_entries_traced(n, e);
     audit_member_traced(n, e);
@@ -105,6 +111,8 @@ void audit_node_handled(struct audit *a, const struct audit_input *in)
     struct audit_node *n = node_of(a, in->at);
     if (n != NULL && in->link == LINK_MEMBER) {
         audit_member_handled(n, in);
+    } else if (n != NULL && in->link == LINK_OPERATOR) {
+        audit_paper_ordered(n);
     } else if (n != NULL && island_takes(in->msg->kind)) {
         audit_island_handled(n, in);
     }

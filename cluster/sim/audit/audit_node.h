@@ -9,6 +9,8 @@
 #include "cluster/sim/audit/audit_rule.h"
 #include "node/process/node.h"
 
+#define AUDIT_READS 16
+
 /* The last event about a vote. */
 struct audit_ballot {
     int64_t term, value, at_us;
@@ -21,7 +23,8 @@ struct audit_peer {
 
     /* As a follower of this node, in `term`. */
     uint64_t term, heard_ms, stored, less_since_ms;
-    uint64_t match; /* as logged */
+    uint64_t probed_from; /* the lowest next index that a refusal asked for; 0: none */
+    uint64_t match;       /* as logged */
     enum progress progress;
     uint64_t progress_match; /* when `progress` was logged */
     uint64_t lacked;         /* entries, when it returned; 0: it is not behind */
@@ -56,6 +59,22 @@ struct audit_raft {
     /* When its commit index was last compared with the disks. */
     uint64_t proven;
     struct members members;
+};
+
+/* The first fields tell of the node before the message that it is handling. */
+struct audit_paper {
+    unsigned state;
+    uint64_t previous_term; /* that its log has for the entry before those of the message */
+    uint64_t conflict;      /* the first of them that its log contradicts; 0: none */
+    uint64_t timer_ms;      /* when its election timer began */
+    bool keeps_timer;       /* the message gives it no reason to begin anew */
+
+    uint64_t votes, votes_in; /* who has voted for it in that term */
+
+    /* Its latest reads, by their tags, with what any node had committed when each began. */
+    struct audit_read {
+        uint64_t tag, committed;
+    } reads[AUDIT_READS];
 };
 
 struct audit_member {
@@ -106,6 +125,7 @@ struct audit_node {
     bool ordered;             /* an operator has given it a command */
 
     struct audit_raft raft;
+    struct audit_paper paper;
     struct audit_member member;
     struct audit_island island;
     struct audit_peer peers[PROCS_MAX + 1];
@@ -136,10 +156,19 @@ void audit_raft_traced(struct audit_node *n, const struct event *e);
 void audit_raft_turn(struct audit_node *n, struct instant now);
 void audit_raft_look(struct audit_node *n);
 
+void audit_paper_received(struct audit_node *n, const struct raft_message *m);
+void audit_paper_sent(struct audit_node *n, const struct raft_message *m);
+void audit_paper_truncated(struct audit_node *n, uint64_t index);
+void audit_paper_handled(struct audit_node *n);
+void audit_paper_leads(struct audit_node *n, uint64_t commit_before);
+void audit_paper_ordered(struct audit_node *n);
+void audit_paper_read(struct audit_node *n, uint64_t tag, uint64_t index);
+
 void audit_commit_judge(struct audit_node *n);
 void audit_commit_lose(struct audit *a, struct proc_id node);
 
 void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, bool refuses);
+void audit_followers_judge_match(struct audit_node *n, uint64_t id);
 void audit_followers_traced(struct audit_node *n, const struct event *e);
 void audit_followers_look(struct audit_node *n, const struct replica *r);
 

@@ -82,6 +82,7 @@ void audit_fence_set(const struct audit *a, struct proc_id proc, bool up);
 
 /* The rules of a look. */
 void audit_replica_look(struct audit *a, struct node *n);
+void audit_replica_compare(struct audit *a);
 void audit_calls_look(struct audit *a, struct callmanager *cm);
 void audit_fleet_look(struct audit *a, const struct fleet *f);
 void audit_pg_look(struct audit *a, const struct pg *pg);

@@ -73,6 +73,7 @@ static void on_received(void *context, const struct raft_message *m)
     s->campaigned = r->raft.state == RAFT_CANDIDATE && r->raft.candidate_state.in_pre_vote;
     s->abstained = r->rejoin.abstains;
     s->refilled = is_refilled(r, m);
+    audit_paper_received(n, m);
 
     if (m->type == RAFT_TIMEOUT_NOW) {
         s->may_ask_in = max(s->may_ask_in, (uint64_t)m->timeout_now.term + 1);
@@ -159,6 +160,7 @@ static void on_handled(void *context)
     struct audit_node *n = context;
     const struct replica *r = replica_of(n);
     if (r->failure == ERR_OK) {
+        audit_paper_handled(n);
         judge_handled(n, &r->raft);
         audit_commit_judge(n);
     }
@@ -175,6 +177,7 @@ static void on_truncated(void *context, uint64_t index)
     struct audit_node *n = context;
     const struct event *e = &n->last[EVENT_RAFT_TRUNCATED];
     if (n->raft.in.type == RAFT_APPEND_ENTRIES && index <= n->raft.last_before) {
+        audit_paper_truncated(n, index);
         audit_rule_always(n->c,
                           e->at.us == n->audit->shared->heap.now_us &&
                               (uint64_t)e->value == index &&
@@ -242,11 +245,13 @@ static void read_result(struct audit_node *n, const struct raft_append_entries_r
     if (led_term(in) < n->raft.term_before) {
         audit_rule_always(n->c, m->last_log_index == 0, "the refusal of an old term has an index");
     } else if (in->type == RAFT_APPEND_ENTRIES && !raft->snapshot.installing) {
-        audit_rule_always(
-            n->c, m->rejected == 0 || in->append_entries.prev_log_index >= raft->trail.offset,
-            "a follower denies an entry that its snapshot holds: "
-            "entry %llu, with a snapshot at %llu",
-            in->append_entries.prev_log_index, raft->trail.snapshot.index);
+        const uint64_t previous = in->append_entries.prev_log_index;
+        const bool is_compacted =
+            previous <= raft->trail.offset && previous < raft->trail.snapshot.index;
+        audit_rule_always(n->c, m->rejected == 0 || !is_compacted,
+                          "a follower denies an entry that its snapshot holds: "
+                          "entry %llu, with a snapshot at %llu",
+                          in->append_entries.prev_log_index, raft->trail.snapshot.index);
     }
 }
 
@@ -276,7 +281,9 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
 
     audit_rule_always(n->c, tells_of(logged, m) && (uint64_t)logged->value == m->last_log_index,
                       "a request for a vote is not logged");
-    audit_rule_always(n->c, (m->pre_vote && !m->disrupt_leader) || m->term <= s->may_ask_in,
+    const bool needs_none =
+        n->audit->topology->raft.no_pre_vote || (m->pre_vote && !m->disrupt_leader);
+    audit_rule_always(n->c, needs_none || m->term <= s->may_ask_in,
                       "a candidate skips the pre-vote: "
                       "it asks in term %llu, and may ask in term %" PRIu64,
                       m->term, s->may_ask_in);
@@ -359,6 +366,7 @@ static void on_sent(void *context, const struct raft_message *m)
     audit_rule_always(n->c, address == to.v && replica_of(n)->failure == ERR_OK,
                       "a Raft message has a wrong address, or leaves a failed node");
 
+    audit_paper_sent(n, m);
     switch (m->type) {
     case RAFT_APPEND_ENTRIES:
         read_entries(n, to, &m->append_entries);

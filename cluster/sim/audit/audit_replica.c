@@ -7,6 +7,7 @@
 #include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
+#include "node/replica/replica_seam.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -152,6 +153,52 @@ static void look_at_member(struct audit *a, const struct node *n)
                           "the log is not compacted: "
                           "the snapshot is at entry %" PRIu64 ", and entry %" PRIu64 " is applied",
                           c.subject, replica_applied(&m->replica));
+}
+
+static void compare_replicas(struct audit *a, const struct node *n, const struct node *other)
+{
+    const struct audit_case c = a->procs[n->config.self.v].node.c;
+    const struct replica *own = &n->member.replica;
+    const struct replica *theirs = &other->member.replica;
+    const char *name = topology_name(a->topology, other->config.self);
+    char voters[MEMBERS_NAMES_LEN], their_voters[MEMBERS_NAMES_LEN];
+
+    if (replica_last(own) == replica_last(theirs) &&
+        replica_seam_last_term(own) == replica_seam_last_term(theirs)) {
+        audit_rule_always(
+            c, members_eq(replica_members(own), replica_members(theirs)),
+            "equal logs give different members: "
+            "after entry %" PRIu64 " it has the voters %s and %u standbys, and %s has %s and %u",
+            replica_last(own), members_names(a->topology, replica_members(own).voters, voters),
+            members_count(replica_members(own).standbys), name,
+            members_names(a->topology, replica_members(theirs).voters, their_voters),
+            members_count(replica_members(theirs).standbys));
+    }
+    if (replica_applied(own) == replica_applied(theirs)) {
+        audit_rule_always(c, n->registry.hash == other->registry.hash,
+                          "equal entries give different registries: "
+                          "after entry %" PRIu64 " it has %u forwards and the hash %" PRIx64
+                          ", and %s has %u and %" PRIx64,
+                          replica_applied(own), n->registry.forwards_n, n->registry.hash, name,
+                          other->registry.forwards_n, other->registry.hash);
+    }
+}
+
+/* A snapshot that is being installed has replaced the log, but not yet the rest. */
+static bool is_comparable(const struct node *n)
+{
+    return n != NULL && n->member.replica.running && !n->member.replica.raft.snapshot.installing;
+}
+
+void audit_replica_compare(struct audit *a)
+{
+    for (uint32_t v = 1; v <= a->topology->procs_n; v++) {
+        for (uint32_t w = 1; w < v && is_comparable(a->procs[v].parts.node); w++) {
+            if (is_comparable(a->procs[w].parts.node)) {
+                compare_replicas(a, a->procs[v].parts.node, a->procs[w].parts.node);
+            }
+        }
+    }
 }
 
 void audit_replica_look(struct audit *a, struct node *n)

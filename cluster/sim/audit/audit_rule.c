@@ -53,13 +53,14 @@ bool audit_rule_lasts(struct audit_case c, enum audit_calm from, bool ok, const 
                       uint64_t looks)
 {
     struct audit_rules *r = c.rules;
-    if (!audit_rule_fails(c, AUDIT_ALL, from, ok)) {
+    if (!audit_rule_fails(c, AUDIT_RAFT, from, ok)) {
         return false;
     }
 
     struct audit_open *open = &r->doubts[slot_of(c, rule)];
     if (open->rule == NULL || open->last + 1 < r->looks) {
         *open = (struct audit_open){rule, c, r->looks, r->looks};
+        r->has_open = true;
     } else if (is_about(open, c, rule)) {
         open->last = r->looks;
         return open->last - open->first >= looks;
@@ -73,6 +74,7 @@ void audit_rule_owe(struct audit_case c, const char *rule)
     struct audit_open *open = &r->debts[slot_of(c, rule)];
     if (r->calm >= AUDIT_WHOLE && open->rule == NULL) {
         *open = (struct audit_open){rule, c, r->looks, r->looks};
+        r->has_open = true;
     }
 }
 
@@ -88,8 +90,11 @@ void audit_rule_pay(struct audit_case c, const char *rule)
 void audit_rule_disturb(struct audit_rules *r)
 {
     r->calm = AUDIT_ROUGH;
-    memset(r->doubts, 0, sizeof r->doubts);
-    memset(r->debts, 0, sizeof r->debts);
+    if (r->has_open) {
+        memset(r->doubts, 0, sizeof r->doubts);
+        memset(r->debts, 0, sizeof r->debts);
+        r->has_open = false;
+    }
 }
 
 void audit_rule_look(struct audit_rules *r, enum audit_calm calm)
@@ -100,7 +105,8 @@ void audit_rule_look(struct audit_rules *r, enum audit_calm calm)
     r->calm = calm;
     r->looks++;
 
-    for (const struct audit_open *d = r->debts; d < r->debts + AUDIT_RULE_SLOTS; d++) {
+    for (const struct audit_open *d = r->debts; r->has_open && d < r->debts + AUDIT_RULE_SLOTS;
+         d++) {
         if (d->rule != NULL) {
             audit_rule_always(d->about, r->looks - d->first <= AUDIT_RULE_LATE,
                               "%s: case %" PRIu64 " has waited for %" PRIu64 " looks", d->rule,

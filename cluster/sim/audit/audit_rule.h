@@ -46,6 +46,7 @@ struct audit_rules {
     enum audit_calm calm;
     uint64_t looks, judged;
     struct audit_open doubts[AUDIT_RULE_SLOTS], debts[AUDIT_RULE_SLOTS];
+    bool has_open; /* a slot of these may be taken */
 
     /* The first broken rule. */
     char broken[CHECK_OBSERVED_LEN]; /* "": none */
@@ -65,7 +66,7 @@ void audit_rule_disturb(struct audit_rules *r);
 
 /* `ok` must hold, whatever the faults. */
 #define audit_rule_always(c, ok, ...) \
-    AUDIT_RULE_IF(audit_rule_fails(c, AUDIT_ALL, AUDIT_ROUGH, ok), c, #ok, __VA_ARGS__)
+    AUDIT_RULE_IF(audit_rule_fails(c, AUDIT_RAFT, AUDIT_ROUGH, ok), c, #ok, __VA_ARGS__)
 
 /* `ok` must hold from that level of calm on. */
 #define audit_rule_when(c, from, ok, ...) \

@@ -5,6 +5,7 @@
 enum audit_scope {
     AUDIT_NONE,
     AUDIT_SAFETY, /* those that hold with any site, timers, load and faults */
+    AUDIT_RAFT,   /* also those on Raft and its member layer that need no calm */
     AUDIT_ALL     /* also those that assume a drawn site or a supplied scenario */
 };
 

@@ -1,0 +1,178 @@
+/* The audit of the rules in Figure 2 of the Raft paper, message by message, and of those that
+ * Ongaro's thesis adds for reads and members. A server that breaks one of them loses an entry only
+ * after several further faults, so this finds the mistake itself. */
+#include "cluster/sim/audit/audit_parts.h"
+
+#include "node/base/proc_set.h"
+#include "node/replica/member_read.h"
+#include "node/replica/replica_members.h"
+#include "node/replica/replica_seam.h"
+
+static const struct replica *replica_of(const struct audit_node *n)
+{
+    return &n->node->member.replica;
+}
+
+/* The first entry of the message for which the log has one of another term; 0: there is none. */
+static uint64_t find_conflict(const struct replica *r, const struct raft_append_entries *m)
+{
+    for (unsigned i = 0; i < m->n_entries; i++) {
+        const uint64_t own = replica_seam_term_at(r, m->prev_log_index + 1 + i);
+        if (own != 0 && own != m->entries[i].term) {
+            return m->prev_log_index + 1 + i;
+        }
+    }
+    return 0;
+}
+
+void audit_paper_received(struct audit_node *n, const struct raft_message *m)
+{
+    struct audit_paper *s = &n->paper;
+    const struct replica *r = replica_of(n);
+    const struct raft_request_vote_result *vote = &m->request_vote_result;
+    s->state = r->raft.state;
+    s->timer_ms = r->raft.election_timer_start;
+    s->keeps_timer = m->type == RAFT_REQUEST_VOTE && r->patience.synced_at == 0;
+
+    if (s->votes_in != replica_term(r)) {
+        s->votes_in = replica_term(r);
+        s->votes = proc_set_of(n->c.proc);
+    }
+
+    if (m->type == RAFT_APPEND_ENTRIES) {
+        s->previous_term = replica_seam_term_at(r, m->append_entries.prev_log_index);
+        s->conflict = find_conflict(r, &m->append_entries);
+    } else if (m->type == RAFT_REQUEST_VOTE_RESULT && vote->vote_granted && !vote->pre_vote &&
+               vote->term == replica_term(r)) {
+        s->votes |= proc_set_of((struct proc_id){(uint16_t)m->server_id});
+    }
+}
+
+/* A snapshot stands for the entries that it covers. While one is being installed, libraft answers
+ * each message with an empty confirmation. */
+static void judge_acceptance(const struct audit_node *n, const struct raft_append_entries *m)
+{
+    const struct replica *r = replica_of(n);
+    if (m->prev_log_index < replica_snapshot(r) || r->raft.snapshot.installing) {
+        return;
+    }
+
+    audit_rule_safety(n->c, n->paper.previous_term == m->prev_log_term,
+                      "a follower accepts a message whose previous entry it lacks: "
+                      "entry %llu has the term %llu in the message, and %" PRIu64
+                      " in its log (0 if it has none)",
+                      m->prev_log_index, m->prev_log_term, n->paper.previous_term);
+}
+
+static void judge_grant(const struct audit_node *n, const struct raft_request_vote *m)
+{
+    const uint64_t term = replica_seam_last_term(replica_of(n));
+    const uint64_t last = replica_last(replica_of(n));
+    audit_rule_safety(
+        n->c, m->last_log_term != term ? m->last_log_term > term : m->last_log_index >= last,
+        "a vote goes to a candidate whose log is less up to date: "
+        "its own ends with entry %" PRIu64 " of term %" PRIu64
+        ", and that of %s with entry %llu of term %llu",
+        last, term, audit_node_name(n, m->candidate_id), m->last_log_index, m->last_log_term);
+}
+
+void audit_paper_sent(struct audit_node *n, const struct raft_message *m)
+{
+    const struct raft_message *in = &n->raft.in;
+    if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.vote_granted) {
+        n->paper.keeps_timer = false;
+        judge_grant(n, &in->request_vote);
+    } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.rejected == 0 &&
+               in->type == RAFT_APPEND_ENTRIES) {
+        judge_acceptance(n, &in->append_entries);
+    }
+}
+
+void audit_paper_truncated(struct audit_node *n, uint64_t index)
+{
+    const struct raft_append_entries *m = &n->raft.in.append_entries;
+    audit_rule_safety(n->c, n->paper.conflict != 0 && index >= n->paper.conflict,
+                      "a follower cuts its log without a conflict: "
+                      "it drops the entries %" PRIu64 " to %" PRIu64
+                      ", for a message with %u entries after entry %llu",
+                      index, n->raft.last_before, m->n_entries, m->prev_log_index);
+}
+
+static void judge_victory(const struct audit_node *n)
+{
+    const struct topology *t = n->audit->topology;
+    const struct members members = replica_members(replica_of(n));
+    char voters[MEMBERS_NAMES_LEN], votes[MEMBERS_NAMES_LEN];
+
+    audit_rule_safety(n->c, members_majority(members, n->paper.votes),
+                      "a candidate wins without a majority in its term: "
+                      "of the voters %s, it has the votes of %s in term %" PRIu64,
+                      members_names(t, members.voters, voters),
+                      members_names(t, n->paper.votes, votes), n->paper.votes_in);
+}
+
+void audit_paper_handled(struct audit_node *n)
+{
+    const struct audit_paper *s = &n->paper;
+    const struct raft *raft = &replica_of(n)->raft;
+    const struct raft_message *in = &n->raft.in;
+
+    if (s->keeps_timer && s->state == raft->state && raft->state != RAFT_LEADER) {
+        audit_rule_safety(n->c, raft->election_timer_start == s->timer_ms,
+                          "a refused request for a vote restarts the election timer: "
+                          "it had run for %llu ms when %s asked",
+                          raft->election_timer_start - s->timer_ms,
+                          audit_node_name(n, in->server_id));
+    }
+
+    if (raft->state == RAFT_LEADER && s->state == RAFT_CANDIDATE) {
+        judge_victory(n);
+    } else if (raft->state == RAFT_LEADER && in->type == RAFT_APPEND_ENTRIES_RESULT) {
+        audit_followers_judge_match(n, in->server_id);
+    }
+}
+
+/* A single voter needs no entry of its own term, because no other node can have led meanwhile. */
+void audit_paper_leads(struct audit_node *n, uint64_t commit_before)
+{
+    const struct replica *r = replica_of(n);
+    const uint64_t commit = replica_committed(r);
+    const uint64_t change = r->raft.configuration_uncommitted_index;
+    if ((commit == commit_before && change == 0) || members_count(replica_members(r).voters) == 1) {
+        return;
+    }
+
+    const uint64_t term = replica_term(r);
+    const uint64_t commit_term = replica_seam_term_at(r, commit);
+    audit_rule_safety(n->c, commit == commit_before || commit_term == term,
+                      "a leader commits an entry of an earlier term by counting its copies: "
+                      "entry %" PRIu64 " has the term %" PRIu64 ", and it leads term %" PRIu64,
+                      commit, commit_term, term);
+    audit_rule_safety(n->c,
+                      change == 0 || replica_seam_term_at(r, change) != term || commit_term == term,
+                      "a leader changes the members before it has committed an entry of its term: "
+                      "the change is entry %" PRIu64 " of term %" PRIu64
+                      ", and the commit index %" PRIu64 " has the term %" PRIu64,
+                      change, term, commit, commit_term);
+}
+
+void audit_paper_ordered(struct audit_node *n)
+{
+    const struct member *m = &n->node->member;
+    const uint64_t tag = m->reads_n > 0 ? member_read_at(m, m->reads_n - 1)->tag : 0;
+    struct audit_read *read = &n->paper.reads[tag % AUDIT_READS];
+    if (tag != 0 && read->tag != tag) {
+        *read = (struct audit_read){tag, n->audit->committed};
+    }
+}
+
+/* REG-3 sees such a read only if the missing entries have changed the very value that it asks
+ * for. */
+void audit_paper_read(struct audit_node *n, uint64_t tag, uint64_t index)
+{
+    const struct audit_read *read = &n->paper.reads[tag % AUDIT_READS];
+    audit_rule_always(n->c, read->tag != tag || index >= read->committed,
+                      "a read may miss an entry that was committed before it began: "
+                      "it waits for entry %" PRIu64 ", and entry %" PRIu64 " was committed",
+                      index, read->committed);
+}
