@@ -22,6 +22,7 @@ rehome_library(runner
         scenario_run.c
         scenario_sim.c
         scenario_step.c
+        scenario_timed.c
         scenario_traffic.c
         scenario_virtual.c
         scenario_workload.c

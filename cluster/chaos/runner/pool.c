@@ -26,7 +26,8 @@ struct job {
     int errors;   /* memory file that holds the child's stderr */
     void *result; /* memory shared with the child */
     int64_t until_us;
-    bool killed; /* for taking too long; not yet reaped */
+    bool killed;  /* for taking too long; not yet reaped */
+    bool goes_on; /* with its piece, after a crash */
 };
 
 _Noreturn static void run_child(const struct pool_work *w, const struct job *j, int out)
@@ -35,7 +36,9 @@ _Noreturn static void run_child(const struct pool_work *w, const struct job *j, 
     (void)signal(SIGTERM, SIG_DFL);
     (void)dup2(j->errors, STDERR_FILENO);
 
-    memset(j->result, 0, w->result_size);
+    if (!j->goes_on) {
+        memset(j->result, 0, w->result_size);
+    }
     w->run(w->context, j->piece, j->result);
     _exit(write(out, "!", 1) == 1 ? 0 : 1);
 }
@@ -126,7 +129,10 @@ static void reap(const struct pool_work *w, struct job *j)
     j->pid = 0;
 
     /* A child that was ended by the stop, or by the ^C behind it, has not crashed. */
-    if (complete || !must_stop(w)) {
+    j->goes_on = !complete && w->crashed != NULL && !must_stop(w);
+    if (j->goes_on) {
+        w->crashed(w->context, j->piece, j->result, message);
+    } else if (complete || !must_stop(w)) {
         w->done(w->context, j->piece, complete ? j->result : NULL, message);
     }
 }
@@ -177,7 +183,7 @@ static uint32_t busy(const struct job *jobs, uint32_t n)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < n; i++) {
-        count += jobs[i].pid > 0;
+        count += jobs[i].pid > 0 || jobs[i].goes_on;
     }
     return count;
 }
@@ -197,13 +203,11 @@ bool pool_run(const struct pool_work *w)
     }
 
     while (busy(jobs, n) > 0 || (going && next < w->n)) {
-        for (uint32_t i = 0; i < n && going && next < w->n; i++) {
-            if (jobs[i].pid == 0) {
-                going = begin(w, &jobs[i], next);
-                if (going) {
-                    next++;
-                }
+        for (struct job *j = jobs; j < jobs + n; j++) {
+            if (j->pid == 0 && going && (j->goes_on || next < w->n)) {
+                going = begin(w, j, j->goes_on ? j->piece : next++);
             }
+            j->goes_on = false;
         }
 
         wait_for_some(w, jobs, n);

@@ -22,6 +22,9 @@ struct pool_work {
     /* Called in the parent, in the order in which pieces end. `result` is NULL for a piece that did
      * not finish; `message` is the last line that it wrote to stderr, or how it ended. */
     void (*done)(void *context, uint64_t piece, const void *result, const char *message);
+    /* May be NULL. Otherwise a piece that does not finish is not over: the parent calls this with
+     * the result as far as it got, and a new child goes on with that. */
+    void (*crashed)(void *context, uint64_t piece, void *result, const char *message);
     /* Polled to ask whether to stop; `done` is then not called for unfinished pieces. May be
      * NULL. */
     bool (*stop)(void *context);

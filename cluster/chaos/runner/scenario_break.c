@@ -106,6 +106,8 @@ static int find(struct scenario_step_state *st, const struct scenario_step *step
     f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;
     const bool own = step->how != FAULT_NONE || step->service != SERVICE_NONE;
     f->service = own ? step->service : st->trigger->service;
+    f->wipe = step->wipe;
+    memcpy(f->params.of[FAULT_PARAMS_LATENCY], step->by, sizeof step->by);
 
     /* The file is valid, because another of its triggers may suit the step's service. */
     if (f->service != SERVICE_NONE && fault_of_service(f->how) == FAULT_NONE) {

@@ -163,7 +163,7 @@ static int order_node(struct scenario_step_state *st, const struct scenario_step
 int scenario_order_lead(struct scenario_step_state *st, const struct scenario_step *step,
                         int64_t until_us)
 {
-    if (st->pace.is_on) {
+    if (st->pace.is_on && step->at[0] == '\0') {
         return scenario_pace_lead(st, step, until_us);
     }
 
@@ -178,7 +178,9 @@ int scenario_order_lead(struct scenario_step_state *st, const struct scenario_st
             outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "there is no leader at the moment");
     }
     if (code == OUTCOME_DONE && !proc_id_eq(m->op_transfer.to, st->cluster_status->leader)) {
-        code = operator_order(st->client, st->cluster_status->leader, m, LEAD_MS, NULL);
+        code = step->at[0] != '\0'
+                   ? scenario_request_send(st, st->cluster_status->leader, m)
+                   : operator_order(st->client, st->cluster_status->leader, m, LEAD_MS, NULL);
     }
 
     free(m);

@@ -3,6 +3,7 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/runner/scenario_timed.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/all_nodes.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
@@ -119,10 +120,18 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
     if (code != OUTCOME_DONE && p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);
     }
-    if (p->state.pace.is_on) {
+
+    const bool is_left_out = code != OUTCOME_DONE && p->number != 0 && p->state.setup.is_timed;
+    if (is_left_out) {
+        snprintf(p->state.why, sizeof p->state.why, "left out: %.300s", error);
+        memcpy(p->state.detail, p->state.why, sizeof p->state.detail);
+        p->state.mark = SCENARIO_STEP_WARN;
+    }
+
+    if (p->played != NULL) {
         note_played(p, step, at_us, code);
     }
-    return code;
+    return is_left_out ? OUTCOME_DONE : code;
 }
 
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
@@ -243,6 +252,9 @@ static int give_up(struct scenario_phases *p)
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
+        if (steps[i].at[0] != '\0') {
+            scenario_timed_reach(&p->state, scenario_entries_us(steps[i].at));
+        }
         if (p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
@@ -306,12 +318,26 @@ static void announce(const struct scenario_step_state *st)
     }
 }
 
+static int run_source(struct scenario_phases *p)
+{
+    const struct scenario_step *step = NULL;
+    p->phase = "when";
+    for (p->number = 1; (step = p->source->next(p->source->context, &p->state)) != NULL;
+         p->number++) {
+        TRY(run_steps(p, step, 1));
+    }
+    return OUTCOME_DONE;
+}
+
 /* The phases `when` and `then`, under the workload. */
 static int run_trial(struct scenario_phases *p, const struct scenario *s)
 {
     scenario_workload_lead_in(&p->state);
 
-    int code = run_phase(p, "when", s->when, s->when_count);
+    int code = p->source != NULL ? run_source(p) : run_phase(p, "when", s->when, s->when_count);
+    if (p->state.setup.is_timed) {
+        scenario_timed_reach(&p->state, now_us(p) + 1); /* so the answer tells the phases apart */
+    }
     if (code == OUTCOME_DONE && !p->unjudged) {
         code = run_phase(p, "then", s->then, s->then_count);
     }
@@ -334,7 +360,7 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     p->state.scenario = s;
     p->state.setup = scenario_setup_of(s, &p->state.cluster->topology);
     scenario_pace_init(&p->state);
-    if (p->state.pace.is_on) {
+    if (p->state.pace.is_on && p->source == NULL) {
         p->played = json_array();
         p->state.requests = json_array();
     }
@@ -361,12 +387,11 @@ int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *a
 {
     const struct scenario_step_ops *ops = p->state.ops;
     const int64_t at_us = scenario_entries_us(action->at);
-    do {
-        ops->pass_step(ops->context, at_us);
-        if (ops->interrupted(ops->context)) {
-            return OUTCOME_INTERRUPTED;
-        }
-    } while (now_us(p) < at_us);
+    ops->pass_step(ops->context, at_us); /* also what the last action has made due at once */
+    scenario_timed_reach(&p->state, at_us);
+    if (ops->interrupted(ops->context)) {
+        return OUTCOME_INTERRUPTED;
+    }
 
     p->phase = "actions";
     p->number = 0;

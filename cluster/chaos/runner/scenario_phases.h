@@ -7,9 +7,17 @@
 
 #include <jansson.h>
 
+/* Gives the steps of `when` one at a time, and NULL after the last. It may let time pass. A step
+ * must stay valid until the end of the run. */
+struct scenario_source {
+    void *context;
+    const struct scenario_step *(*next)(void *context, struct scenario_step_state *st);
+};
+
 struct scenario_phases {
-    struct scenario_step_state state; /* filled by the caller, except for target and trigger */
-    struct scenario *expanded;        /* as all_nodes_expand gives it */
+    struct scenario_step_state state;     /* filled by the caller, except for target and trigger */
+    struct scenario *expanded;            /* as all_nodes_expand gives it */
+    const struct scenario_source *source; /* may be NULL; with one, the run keeps no answer */
     int64_t began_us;
     int64_t delivered_us; /* when all calls were over and all records delivered; 0: not seen */
     bool quiet;           /* print nothing about steps that succeed */

@@ -32,12 +32,12 @@ static bool note_request(struct scenario_step_state *st, struct proc_id node,
                          const struct msg_op_command *c)
 {
     const struct topology *t = &st->cluster->topology;
-    if (!st->pace.is_on) {
-        return false;
+    const enum cluster_status_state state = st->cluster_status->procs[node.v - 1].state;
+    const bool is_down = st->pace.is_on && state == CLUSTER_STATUS_DOWN;
+    if (st->requests == NULL) {
+        return is_down;
     }
 
-    const enum cluster_status_state state = st->cluster_status->procs[node.v - 1].state;
-    const bool is_down = state == CLUSTER_STATUS_DOWN;
     json_array_append_new(st->requests,
                           json_pack("{s:I, s:s, s:b, s:b, s:o, s:o, s:b, s:b}", "at_us",
                                     (json_int_t)st->ops->now_us(st->ops->context), "node",

@@ -14,6 +14,7 @@
 #include "cluster/judge/recording/step_checks.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_disk.h"
+#include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_world.h"
 #include "cluster/site/topology_notes.h"
 #include "cluster/terminal/memory_text.h"
@@ -21,6 +22,7 @@
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/process/node_op.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,6 +56,7 @@ struct scenario_sim {
      * for more is interrupted. Until it has returned, only its own clock goes on. */
     int64_t steps_until_us;
     int64_t overtime_us;               /* > 0: the steps are interrupted */
+    const struct audit *halts_by;      /* the steps end when it finds a broken rule; may be NULL */
     bool may_run_on;                   /* an epilogue may still be played, in a second run */
     struct scenario_epilogue epilogue; /* that the checks ask for */
 };
@@ -169,7 +172,7 @@ static void pass_step(void *context, int64_t until_us)
 static bool interrupted(void *context)
 {
     const struct scenario_sim *s = context;
-    return s->overtime_us > 0 || tick_interrupted();
+    return s->overtime_us > 0 || tick_interrupted() || audit_is_broken(s->halts_by);
 }
 
 static void survey(void *context, struct cluster_status *ret)
@@ -200,6 +203,28 @@ static void survey(void *context, struct cluster_status *ret)
     for (uint32_t i = 0; i < n; i++) {
         if (asks[i].err == ERR_OK) {
             status_poll_answer(&ret->procs[asks[i].to.v - 1], &asks[i].answer);
+        }
+    }
+    cluster_status_total(t, ret);
+}
+
+/* A survey waits for a server that is in a sync, but a timed step must be able to hit it there. So
+ * this looks into the servers, which neither notice that nor take time. */
+static void peek(void *context, struct cluster_status *ret)
+{
+    struct scenario_sim *s = context;
+    const struct topology *t = &s->cluster.topology;
+    ret->nodes = ret->nodes_up = 0;
+
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        struct sim_proc *p = sim_world_proc(s->world, id);
+        struct cluster_status_proc *seen = &ret->procs[id.v - 1];
+        if (sim_proc_alive(p) && !sim_proc_paused(p)) {
+            seen->state = CLUSTER_STATUS_UP;
+            node_op_status(sim_life_parts(sim_proc_life(p)).node, &seen->node);
+        } else {
+            seen->state = sim_proc_alive(p) ? CLUSTER_STATUS_HUNG : CLUSTER_STATUS_DOWN;
+            seen->node = (struct msg_op_node_status){.id = 0};
         }
     }
     cluster_status_total(t, ret);
@@ -287,6 +312,12 @@ static void read_events(void *context, tail_event *each, void *each_context)
 
 /* -- The run. -- */
 
+/* A timed exercise must fail in the same way whichever command plays it. */
+static enum audit_scope scope_of(const struct scenario_sim *s)
+{
+    return s->setup.is_timed ? AUDIT_RAFT : s->options->audit;
+}
+
 /* A check that looks into the simulation cannot be repeated on the recorded run. So its failure is
  * stored with the steps, from which step_checks_add takes it. */
 static void add_simulated(const struct check_result *r, json_t *steps, struct sim_outcome *ret)
@@ -334,7 +365,7 @@ static void conclude(const struct scenario_sim *s, const struct history *h, json
     if (!s->phases.unready && sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
         add_simulated(&phones, steps, ret);
     }
-    if (s->options->audit != AUDIT_NONE) {
+    if (scope_of(s) != AUDIT_NONE) {
         add_audit(s, steps, ret);
     }
     ret->verdict = step_checks_add(h, steps, ret->results, &ret->results_n);
@@ -450,7 +481,7 @@ static int play_steps(struct scenario_sim *s)
                                         .pass_ms = pass_ms,
                                         .pass_until = pass_until,
                                         .interrupted = interrupted,
-                                        .survey = survey,
+                                        .survey = s->setup.is_timed ? peek : survey,
                                         .make = make,
                                         .undo = undo,
                                         .read_events = read_events,
@@ -463,6 +494,10 @@ static int play_steps(struct scenario_sim *s)
                                                    .cluster_status = &s->cluster_status,
                                                    .quiet = s->options->quiet};
     s->phases.quiet = s->options->quiet;
+    s->phases.source = s->options->source;
+
+    /* What follows a broken rule tells nothing new, and may crash libraft. */
+    s->halts_by = s->setup.is_timed ? sim_world_audit(s->world) : NULL;
 
     const struct scenario *scenario = s->options->scenario;
     s->steps_until_us = INT64_MAX;
@@ -486,6 +521,7 @@ static int play_steps(struct scenario_sim *s)
     }
     s->steps_until_us = INT64_MAX;
     s->overtime_us = 0;
+    s->halts_by = NULL;
     return code;
 }
 
@@ -508,6 +544,7 @@ static struct sim_raft_options raft_options(const struct scenario_sim *sim)
         .trace_messages = s->raft_trace,
         .latency = {max(scenario_entries_us(s->raft_latency), 0)},
         .batch = s->raft_batch,
+        .hurries_members = sim->setup.is_timed,
         .counts_old_terms = s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
         .timers_held = &sim->phases.state.pace.timers_held,
         .timer_seed = sim->setup.has_one_answer ? sim->options->seed : 0};
@@ -576,7 +613,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .seed = s->setup.has_one_answer ? ONE_ANSWER_SEED : options->seed,
         .keep = true,
         .start_together = options->scenario->start_together,
-        .audit = s->setup.unaudited != NULL ? AUDIT_NONE : options->audit,
+        .audit = s->setup.unaudited != NULL ? AUDIT_NONE : scope_of(s),
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
         .lookups = s->setup.lookups,
         .delay_min = {DELAY_MIN},

@@ -22,6 +22,8 @@ struct sim_outcome {
     struct tradeoff tradeoffs[PARTITION_COUNT]; /* only of a scenario that names its policy */
 };
 
+struct scenario_source;
+
 struct scenario_sim_options {
     const struct scenario *scenario;
     const struct scenario_trigger *trigger;
@@ -33,7 +35,8 @@ struct scenario_sim_options {
     const char *folder;     /* where the run is kept; NULL: nowhere */
     json_t *at_most;        /* bounds on the timings of a run that is kept; may be NULL */
     enum audit_scope audit; /* of the check STATE-SIM */
-    bool failed_only;       /* the run is kept only if it fails */
+    const struct scenario_source *source; /* replaces the steps of a timed exercise; may be NULL */
+    bool failed_only;                     /* the run is kept only if it fails */
     bool quiet;
 };
 

@@ -5,6 +5,7 @@
 #include "cluster/chaos/runner/scenario_order.h"
 #include "cluster/chaos/runner/scenario_overtime.h"
 #include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/runner/scenario_timed.h"
 #include "cluster/chaos/runner/scenario_traffic.h"
 #include "cluster/chaos/runner/scenario_write.h"
 #include "cluster/lab/host/slowdown.h"
@@ -729,6 +730,9 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     }
     if (scenario_is_caption(step)) {
         return say(st, step);
+    }
+    if (step->step == SCENARIO_SETTLED && st->setup.is_timed) {
+        return scenario_timed_settle(st, until);
     }
     if (step->step == SCENARIO_SETTLED && st->pace.is_on) {
         return scenario_pace_settle(st, until);

@@ -57,10 +57,13 @@ enum scenario_field {
     SCENARIO_FIELD_FAILS = 1 << 15,
     SCENARIO_FIELD_NUMBER = 1 << 16,
     SCENARIO_FIELD_VALUE = 1 << 17,
-    SCENARIO_FIELD_READ = 1 << 18
+    SCENARIO_FIELD_READ = 1 << 18,
+    SCENARIO_FIELD_WIPE = 1 << 19
 };
-#define SCENARIO_FIELDS_BREAK (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE)
-#define SCENARIO_FIELDS_CUT   (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
+#define SCENARIO_FIELDS_BREAK                                                                    \
+    (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE | SCENARIO_FIELD_WIPE | \
+     SCENARIO_FIELD_BY)
+#define SCENARIO_FIELDS_CUT (SCENARIO_FIELD_NET | SCENARIO_FIELD_REJECT | SCENARIO_FIELD_ONE_WAY)
 
 #define SCENARIO_FIELDS_FLAP     (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
 #define SCENARIO_FIELDS_HEAL     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_HOW)
@@ -102,7 +105,8 @@ enum scenario_effect {
       "wait until `count` call legs are up, in a mix of states; at the time limit, one leg is "    \
       "enough to go on")                                                                           \
     X(BREAK, break, NOTHING, FAULT, 0, SCENARIO_FIELDS_BREAK,                                      \
-      "break `target`; omitted fields come from the scenario and its trigger")                     \
+      "break `target`; omitted fields come from the scenario and its trigger; in the simulation, " \
+      "`wipe` also takes its disk, and `how: disk_slow` makes each sync longer `by` a time")       \
     X(CUT, cut, NOTHING, FAULT, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                         \
       "cut the network between two `sides`; `net`, `reject` and `one_way` work like the options "  \
       "of `rehome partition`")                                                                     \
@@ -223,7 +227,7 @@ enum scenario_read { SCENARIO_READ_NONE, SCENARIO_READ_LOCAL, SCENARIO_READ_LINE
 struct scenario_step {
     enum scenario_step_kind step;
     /* Zero or empty: not specified. */
-    char at[FAULT_PARAMS_LEN]; /* of an action: its time since the start of the run */
+    char at[FAULT_PARAMS_LEN]; /* of an action or a timed step: the time since the start */
     char within[NAME_LEN];
     char text[SCENARIO_STEP_TEXT_LEN];
     uint32_t count;
@@ -232,7 +236,7 @@ struct scenario_step {
     enum service service;
     char sides[SCENARIO_TEXT_LEN]; /* in the syntax of `rehome partition` */
     enum cut_net net;
-    bool reject, one_way;
+    bool reject, one_way, wipe;
     enum scenario_write write;
     char number[NUMBER_LEN], value[NUMBER_LEN];
     enum scenario_read read;
@@ -411,6 +415,12 @@ static inline bool scenario_is_exercise(const struct scenario *s)
 {
     return s->topology[0] == '\0' && !scenario_has_site(s) &&
            (s->servers != 0 || s->logs_count != 0);
+}
+
+/* Whether it is an exercise whose steps have times (cluster/chaos/runner/scenario_timed.h). */
+static inline bool scenario_is_timed(const struct scenario *s)
+{
+    return scenario_is_exercise(s) && s->when_count > 0 && s->when[0].at[0] != '\0';
 }
 
 /* Whether it describes its cluster itself, instead of naming a topology. */

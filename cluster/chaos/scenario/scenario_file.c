@@ -180,11 +180,11 @@ static void judge_backends(struct yaml_file *f, const struct scenario *s,
             yaml_file_complain(f, at, nearest_likely(&near),
                                "backend '%s' is not one of local, netns, sim", s->backends[i]);
         } else if (needs.simulation && strcmp(s->backends[i], "sim") != 0) {
-            yaml_file_complain(
-                f, at, "write `backends: [sim]`",
-                "the backend %s cannot play this file: actions, raft_bug, logs, and the "
-                "steps drop, delay, duplicate, until and recover need the simulation",
-                s->backends[i]);
+            yaml_file_complain(f, at, "write `backends: [sim]`",
+                               "the backend %s cannot play this file: actions, raft_bug, logs, the "
+                               "steps drop, delay, duplicate, until and recover, and steps with "
+                               "at, wipe or disk_slow need the simulation",
+                               s->backends[i]);
         } else if (needs.cuts && strcmp(s->backends[i], words[0]) == 0) {
             yaml_file_complain(f, at, "take it out of this list",
                                "the backend local has no networks that could be cut");
@@ -267,6 +267,10 @@ static void judge_condition(struct yaml_file *f, const char *word, uint32_t i)
 /* A promise's `judge` must be a word from promise.h, or the id of an invariant. */
 static void judge_judge(struct yaml_file *f, const char *word, uint32_t i)
 {
+    if (promise_judge(word) != NULL) {
+        return;
+    }
+
     size_t judges_n = 0;
     size_t invariants_n = 0;
     const struct promise_judge *judges = promise_judges(&judges_n);

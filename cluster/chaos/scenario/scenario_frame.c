@@ -155,7 +155,7 @@ static void complete_steps(struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         struct scenario_step *step = &steps[i];
-        if (scenario_is_action(step) || scenario_is_caption(step)) {
+        if (scenario_is_action(step) || scenario_is_caption(step) || step->at[0] != '\0') {
             continue;
         }
 
@@ -196,11 +196,11 @@ static void complete_exercise(struct scenario *s)
 
     /* A file that measures something gets Raft at its own speed. */
     const bool measures = s->faults_count > 0 || s->writes + s->reads > 0;
-    if (!measures && s->link_latency[0] == '\0') {
+    if (scenario_is_timed(s) || (!measures && s->link_latency[0] == '\0')) {
         slow_down(s);
     }
 
-    if (s->logs_count == 0 && !begins_with_election(s)) {
+    if (s->logs_count == 0 && !scenario_is_timed(s) && !begins_with_election(s)) {
         TAKE_IF_MISSING(s, given, exercise_given);
     }
     if (s->faults_count > 0) {

@@ -42,7 +42,7 @@ static const char *why_unaudited(const struct scenario *s)
 
 struct scenario_setup scenario_setup_of(const struct scenario *s, const struct topology *t)
 {
-    const bool holds_timers = raft_only(t) && s->lesson == 0;
+    const bool holds_timers = raft_only(t) && s->lesson == 0 && !scenario_is_timed(s);
 
     /* A file that measures something needs all of its chance. */
     const bool measures =
@@ -52,7 +52,8 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
     const bool traces_logs = s->raft_trace || !scenario_is_seed(s);
 
     return (struct scenario_setup){.is_paced = raft_only(t),
-                                   .is_watched = s->lesson > 0,
+                                   .is_watched = s->lesson > 0 || scenario_is_timed(s),
+                                   .is_timed = raft_only(t) && scenario_is_timed(s),
                                    .holds_timers = holds_timers,
                                    .has_one_answer = holds_timers && !measures,
                                    .is_random = scenario_is_drawn(s) || is_of_chaos(s),

@@ -13,7 +13,8 @@
 
 struct scenario_setup {
     bool is_paced;     /* each step waits for its effect in Raft (scenario_pace.h) */
-    bool is_watched;   /* no step does, because a lesson sets its own pace */
+    bool is_watched;   /* no step does, because the file sets its own pace */
+    bool is_timed;     /* by a time for each step (scenario_timed.h) */
     bool holds_timers; /* a simulation holds the election timers, unless a step lets them run */
     /* The seed draws only the election timeouts. All seeds then have the same history, until a
      * timer expires. */

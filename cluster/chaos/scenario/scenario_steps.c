@@ -19,7 +19,8 @@ static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
                                                {"callmanager", SERVICE_CALLMANAGER},
                                                {"ctimanager", SERVICE_CTIMANAGER}};
 #define HOW_WORD(name, word, ...) {#word, FAULT_##name},
-static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)};
+static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)
+                                               HOW_WORD(DISK_SLOW, disk_slow, 0)};
 #undef HOW_WORD
 static const cyaml_strval_t net_words[] = {{"visible", CUT_VISIBLE}, {"private", CUT_PRIVATE}};
 static const cyaml_strval_t write_words[] = {{"config", SCENARIO_WRITE_CONFIG},
@@ -47,6 +48,7 @@ static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_ENUM("write", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, write, write_words,
                      COUNT(write_words)),
     CYAML_FIELD_BOOL("one_way", MAYBE, struct scenario_step, one_way),
+    CYAML_FIELD_BOOL("wipe", MAYBE, struct scenario_step, wipe),
     CYAML_FIELD_UINT("message", MAYBE, struct scenario_step, message),
     CYAML_FIELD_STRING("by", MAYBE, struct scenario_step, by, 1),
     CYAML_FIELD_STRING("choices", MAYBE, struct scenario_step, choices, 1),
@@ -86,7 +88,8 @@ static const struct {
               {SCENARIO_FIELD_FAILS, "fails"},
               {SCENARIO_FIELD_NUMBER, "number"},
               {SCENARIO_FIELD_VALUE, "value"},
-              {SCENARIO_FIELD_READ, "read"}};
+              {SCENARIO_FIELD_READ, "read"},
+              {SCENARIO_FIELD_WIPE, "wipe"}};
 
 #define STEP_ROW(name, word, need, effect, must, may, meaning) \
     {SCENARIO_REQUIRES_##need, SCENARIO_EFFECT_##effect, must, (must) | (may)},
@@ -159,11 +162,13 @@ const char *scenario_steps_line(const struct scenario_step *step, char ret[SCENA
 
     add_field(ret, "how", step->how != FAULT_NONE ? fault_word(step->how) : "");
     add_field(ret, "one_way", step->one_way ? "true" : "");
+    add_field(ret, "wipe", step->wipe ? "true" : "");
     add_field(ret, "by", step->by);
     add_field(ret, "within", step->step == SCENARIO_LOOK_ON ? step->within : "");
     if (scenario_steps_has_count(step)) {
         text_add(ret, SCENARIO_STEPS_LINE_LEN, ", count: %u", step->count);
     }
+    add_field(ret, "at", step->at);
     return ret;
 }
 
@@ -266,6 +271,20 @@ static void judge_service(struct yaml_file *f, const char *list, uint32_t i, enu
     }
 }
 
+static void judge_break(const struct place *p)
+{
+    const struct scenario_step *step = p->step;
+    if ((step->how == FAULT_DISK_SLOW) != (step->by[0] != '\0')) {
+        yaml_file_complain(p->file, node_of(p, step->by[0] != '\0' ? "by" : "how"),
+                           "for example `how: disk_slow, by: 20ms`",
+                           "in the step break, `how: disk_slow` and `by` go together");
+    }
+    if (step->wipe && step->how != FAULT_CRASH && step->how != FAULT_POWER) {
+        yaml_file_complain(p->file, node_of(p, "wipe"), "write `how: crash` or `how: power`",
+                           "only a process that is killed can lose its disk");
+    }
+}
+
 static void judge_fields(const struct place *p)
 {
     const struct scenario_step *step = p->step;
@@ -281,6 +300,9 @@ static void judge_fields(const struct place *p)
     }
     judge_service(p->file, p->list, p->i, step->how, step->service);
 
+    if (step->step == SCENARIO_BREAK) {
+        judge_break(p);
+    }
     if (step->step == SCENARIO_FLAP && step->count == 0) {
         yaml_file_complain(p->file, node_of(p, "count"), NULL,
                            "the step %s needs a count of at least 1", word);
@@ -372,7 +394,9 @@ static void judge_step(const struct place *p)
         judge_key(p, "text", true, !scenario_is_action(step));
     }
     if (step->at[0] != '\0') {
-        yaml_file_complain(p->file, node_of(p, "at"), NULL, "only `actions` have a time");
+        yaml_file_complain(
+            p->file, node_of(p, "at"), "leave it out",
+            "only `actions` have a time, or else all steps under `when` of an exercise");
     }
 
     if ((step->step == SCENARIO_FAULTS || step->step == SCENARIO_CHOOSE) && !in_when) {
@@ -383,23 +407,29 @@ static void judge_step(const struct place *p)
     }
 }
 
+/* An action, or a step of a timed exercise. The latter may also be a `lead`, but no `end`. */
 static void judge_action(const struct place *p)
 {
     const struct scenario_step *step = p->step;
     const int64_t at_us = scenario_entries_us(step->at);
+    const bool is_timed = strcmp(p->list, "when") == 0;
+    const char *what = is_timed ? "a step with a time" : "an action";
+    const char *remedy = is_timed ? "take `at` out of all steps" : "put it into `when`";
 
     judge_key(p, "at", true, true);
     judge_key(p, "within", false, false);
     judge_key(p, "under", false, false);
     judge_key(p, "branch", false, false);
     if (step->step == SCENARIO_READ && step->value[0] != '\0') {
-        yaml_file_complain(p->file, node_of(p, "value"), "put the step into `when`",
-                           "an action does not wait, so it cannot expect a value");
+        yaml_file_complain(p->file, node_of(p, "value"), remedy,
+                           "%s does not wait, so it cannot expect a value", what);
     }
-    if (!scenario_is_action(step)) {
-        yaml_file_complain(p->file, node_of(p, "step"), "put it into `when`",
-                           "the step %s takes time, so it cannot be an action",
-                           scenario_steps_word(step));
+    if (is_timed && step->step == SCENARIO_END) {
+        yaml_file_complain(p->file, node_of(p, "step"), NULL, "the step end belongs in `actions`");
+    } else if (!scenario_is_action(step) && !(is_timed && step->step == SCENARIO_LEAD)) {
+        yaml_file_complain(p->file, node_of(p, "step"), remedy,
+                           "the step %s takes time, so it cannot be %s", scenario_steps_word(step),
+                           what);
     }
 
     if (step->at[0] != '\0' && (at_us <= 0 || at_us > SCENARIO_STEPS_RUN_US)) {
@@ -407,7 +437,8 @@ static void judge_action(const struct place *p)
                            "at '%s' is not a time within the first hour", step->at);
     } else if (p->i > 0 && at_us > 0 && at_us < scenario_entries_us(step[-1].at)) {
         yaml_file_complain(p->file, node_of(p, "at"), "move the line up",
-                           "%s is earlier than the action before it", step->at);
+                           "%s is earlier than the %s before it", step->at,
+                           is_timed ? "step" : "action");
     }
 }
 
@@ -418,7 +449,8 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
         return; /* the list comes from the frame */
     }
 
-    const bool actions = strcmp(list, "actions") == 0;
+    const bool is_timed = is_terse && strcmp(list, "when") == 0 && n > 0 && steps[0].at[0] != '\0';
+    const bool actions = is_timed || strcmp(list, "actions") == 0;
     for (uint32_t i = 0; i < n; i++) {
         const struct scenario_step *step = &steps[i];
         const struct place p = {f, list, i, step, is_terse};
@@ -431,7 +463,8 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
 
         needs->cuts = needs->cuts || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP;
         needs->simulation = needs->simulation || actions || scenario_is_tampering(step) ||
-                            step->step == SCENARIO_UNTIL || step->step == SCENARIO_RECOVER;
+                            step->step == SCENARIO_UNTIL || step->step == SCENARIO_RECOVER ||
+                            step->wipe || step->how == FAULT_DISK_SLOW;
     }
 }
 

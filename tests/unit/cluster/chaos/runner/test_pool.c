@@ -90,3 +90,50 @@ TEST(test_pool__a_stop_request_kills_the_children_and_returns)
                                               .stop = on_stop}));
     assert_false(seen[SPINS].finished);
 }
+
+/* Counts to 6, and crashes at each odd number. */
+static void count_on(void *context, uint64_t piece, void *result)
+{
+    uint64_t *count = result;
+    (void)context;
+    (void)piece;
+    for (; *count < 6; ++*count) {
+        if (*count % 2 == 1) {
+            fprintf(stderr, "at %d\n", (int)*count);
+            abort();
+        }
+    }
+}
+
+static void pass_over(void *context, uint64_t piece, void *result, const char *message)
+{
+    char *messages = (char *)context + piece * POOL_MESSAGE_LEN;
+    const size_t used = strlen(messages);
+    snprintf(messages + used, POOL_MESSAGE_LEN - used, "%s; ", message);
+    ++*(uint64_t *)result;
+}
+
+static void expect_six(void *context, uint64_t piece, const void *result, const char *message)
+{
+    char *messages = (char *)context + piece * POOL_MESSAGE_LEN;
+    const size_t used = strlen(messages);
+    (void)message;
+    snprintf(messages + used, POOL_MESSAGE_LEN - used, "%d", (int)*(const uint64_t *)result);
+}
+
+TEST(test_pool__a_piece_can_go_on_after_a_crash)
+{
+    char messages[3][POOL_MESSAGE_LEN] = {""};
+    assert_true(pool_run(&(struct pool_work){.context = messages,
+                                             .n = 3,
+                                             .jobs = 2,
+                                             .limit_s = 10,
+                                             .result_size = sizeof(uint64_t),
+                                             .run = count_on,
+                                             .crashed = pass_over,
+                                             .done = expect_six}));
+
+    for (size_t i = 0; i < 3; i++) {
+        assert_string_equal(messages[i], "at 1; at 3; at 5; 6");
+    }
+}

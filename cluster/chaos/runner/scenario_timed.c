@@ -1,0 +1,156 @@
+#include "cluster/chaos/runner/scenario_timed.h"
+
+#include "cluster/chaos/runner/scenario_reach.h"
+#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/sim/sim_life.h"
+#include "cluster/sim/sim_world.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+#include "node/process/node.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#define POLL_US 10000
+
+void scenario_timed_reach(struct scenario_step_state *st, int64_t at_us)
+{
+    const struct scenario_step_ops *ops = st->ops;
+    while (ops->now_us(ops->context) < at_us && !ops->interrupted(ops->context)) {
+        ops->pass_step(ops->context, at_us);
+    }
+}
+
+static const struct msg_op_node_status *status_of(const struct scenario_step_state *st,
+                                                  struct proc_id node)
+{
+    return &st->cluster_status->procs[node.v - 1].node;
+}
+
+/* The running servers that still have their disks. */
+static uint64_t find_healthy(const struct scenario_step_state *st)
+{
+    uint64_t healthy = 0;
+    PROC_SET_EACH (id, design_kind(&st->cluster->topology, PROC_NODE)) {
+        const bool runs = st->cluster_status->procs[id.v - 1].state == CLUSTER_STATUS_UP;
+        healthy |= runs && !status_of(st, id)->abstains ? proc_set_of(id) : 0;
+    }
+    return healthy;
+}
+
+/* Raft promises progress if the network is whole and fast, and the healthy servers are a majority.
+ * During a change they may differ about the voters, so that must hold by the list of each. */
+static bool must_settle(const struct scenario_step_state *st)
+{
+    const struct scenario *s = st->scenario;
+    const int64_t latency_us = max(scenario_entries_us(s->raft_latency), 0) +
+                               max(scenario_entries_us(s->link_latency), 0) +
+                               max(scenario_entries_us(s->link_jitter), 0);
+    if (4 * latency_us > st->cluster->topology.timers.raft_election.us) {
+        return false;
+    }
+
+    for (const struct scenario_fault *f = st->faults; f < st->faults + st->faults_n; f++) {
+        if (!proc_id_some(f->target) || fault_row(f->how)->life != FAULT_LIFE_ENDS) {
+            return false;
+        }
+    }
+
+    const uint64_t healthy = find_healthy(st);
+    PROC_SET_EACH (id, healthy) {
+        if (!members_majority((struct members){.voters = status_of(st, id)->voters}, healthy)) {
+            return false;
+        }
+    }
+    return healthy != 0;
+}
+
+/* What the server still lacks, as the rest of a sentence; NULL: nothing. */
+static const char *lack_of(const struct scenario_step_state *st, struct proc_id id)
+{
+    const struct msg_op_node_status *leader = status_of(st, st->cluster_status->leader);
+    const struct msg_op_node_status *own = status_of(st, id);
+    struct sim_life *life = sim_proc_life(sim_world_proc(st->ops->world, id));
+    const struct member *member = &sim_life_parts(life).node->member;
+
+    if (own->term != leader->term || own->applied != leader->last) {
+        return "does not catch up";
+    }
+    if (own->raft == RAFT_STATE_CANDIDATE || raft_transferee(&member->replica.raft) != 0) {
+        return "goes on asking for a new leader";
+    }
+    if (own->abstains) {
+        return "has lost its disk, and does not vote again";
+    }
+    if (!own->lease) {
+        return "gets no lease";
+    }
+    if (member->head != member->tail || member->reads_n > 0) {
+        return "does not answer its client";
+    }
+
+    /* Of two removals that were each allowed, the second is refused if it would leave one voter. */
+    const bool may_change =
+        st->faults_n == 0 &&
+        members_change_problem(&st->cluster->topology, st->cluster_status->members, id,
+                               MEMBERSHIP_SPARE) == NULL;
+    return may_change && sim_world_is_changing(st->ops->world, id)
+               ? "waits for a change of its membership"
+               : NULL;
+}
+
+static bool is_settled(struct scenario_step_state *st)
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct proc_id leader = st->cluster_status->leader;
+    if (!proc_id_some(leader)) {
+        char names[MEMBERS_NAMES_LEN];
+        snprintf(st->why, sizeof st->why, "no leader is elected, although %.64s are healthy",
+                 members_names(t, find_healthy(st), names));
+        return false;
+    }
+
+    PROC_SET_EACH (id, scenario_reach_running(st)) {
+        const char *lack = lack_of(st, id);
+        if (lack != NULL) {
+            snprintf(st->why, sizeof st->why,
+                     "%s %s; it has applied entry %" PRIu64 " in term %" PRIu64
+                     ", and the leader %s has entry %" PRIu64 " in term %" PRIu64,
+                     topology_name(t, id), lack, status_of(st, id)->applied,
+                     status_of(st, id)->term, topology_name(t, leader), status_of(st, leader)->last,
+                     status_of(st, leader)->term);
+            return false;
+        }
+    }
+    return true;
+}
+
+int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
+{
+    const struct scenario_step_ops *ops = st->ops;
+    const struct topology_timers *timers = &st->cluster->topology.timers;
+    const int64_t election_over_us =
+        ops->now_us(ops->context) + timers->raft_election.us + timers->raft_spread.us;
+
+    for (;;) {
+        scenario_timed_reach(st, ops->now_us(ops->context) + POLL_US);
+        if (ops->interrupted(ops->context)) {
+            return OUTCOME_INTERRUPTED;
+        }
+
+        const int64_t now_us = ops->now_us(ops->context);
+        scenario_step_survey(st);
+        if (now_us >= st->pace.delayed_until_us && is_settled(st)) {
+            snprintf(st->detail, sizeof st->detail, "they have settled");
+            return OUTCOME_DONE;
+        }
+        if (now_us >= election_over_us && !must_settle(st)) {
+            snprintf(st->detail, sizeof st->detail, "with these faults they need not settle");
+            return OUTCOME_DONE;
+        }
+        if (now_us >= until_us) {
+            return OUTCOME_TIMEOUT;
+        }
+    }
+}
