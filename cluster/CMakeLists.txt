@@ -29,9 +29,14 @@ add_subdirectory(lab/lifecycle)
 
 add_subdirectory(chaos/scenario)
 add_subdirectory(chaos/verdict)
-add_subdirectory(chaos/runner)
-add_subdirectory(chaos/random)
 
+# The search of Raft plays some 100,000 steps a second.
+set(REHOME_OPTIMISE -O1)
+add_subdirectory(chaos/runner)
+add_subdirectory(chaos/search)
+
+set(REHOME_OPTIMISE -Og)
+add_subdirectory(chaos/random)
 add_subdirectory(study/bench)
 add_subdirectory(study/classroom)
 add_subdirectory(study/impact)

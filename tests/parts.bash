@@ -161,6 +161,20 @@ simulation() {
     return "$status"
 }
 
+# Each version has a million trials of its own.
+raft_search() {
+    local first=$(($(first_seed) * 10))
+    if [ -n "$long" ]; then play "$first..$((first + 999999))" --raft; else play 1..1000 --raft; fi
+}
+
+mistakes() {
+    if [ -n "$long" ]; then
+        tests/sim/search/run.py --shrink
+    else
+        tests/sim/search/run.py && tests/sim/search/run.py --shrink votes-twice
+    fi
+}
+
 play() { ./rehome sim --quiet --seeds "$@"; }
 seeds() {
     local edges=1..5 plain=1..20

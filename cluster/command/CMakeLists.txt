@@ -21,6 +21,7 @@ rehome_library(command
         command_runs.c
         command_scenario.c
         command_sim.c
+        raft_search.c
         command_status.c
         command_sweep.c
         command_tcd.c
@@ -44,7 +45,7 @@ rehome_library(command
         status_json.c
         topology_import.c
         verdict_output.c
-    USES bench random classroom impact query softphone sweep ged188)
+    USES bench random search classroom impact query softphone sweep ged188)
 
 rehome_program(rehome SOURCES main.c USES command)
 

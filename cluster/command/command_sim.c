@@ -7,6 +7,7 @@
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/command/command.h"
+#include "cluster/command/raft_search.h"
 #include "cluster/command/verdict_output.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/run_folder.h"
@@ -33,7 +34,7 @@
 static struct {
     const char *seeds, *shrink, *jobs, *profile, *faults, *faults_max, *only, *traffic, *report,
         *scenario, *trigger, *target, *topology, *plant;
-    bool print, sip, cti, islands;
+    bool raft, print, sip, cti, islands;
 } words;
 static struct judge_print_form form;
 
@@ -372,17 +373,20 @@ static void read_seeds(struct range *r, bool json)
     if (text == NULL && r->ask.scenario != NULL) {
         text = scenario_seed(r->ask.scenario);
     }
+
+    const char *example =
+        words.raft ? "rehome sim --raft --seeds 1..10000" : "rehome sim --seeds 1..100";
     if (text == NULL) {
-        exit(outcome_error(OUTCOME_USAGE, "rehome sim --seeds 1..100",
+        exit(outcome_error(OUTCOME_USAGE, example,
                            "sim needs --seeds A..B: which clusters to draw"));
     }
 
-    r->n = verdict_output_seeds(text, "rehome sim --seeds 1..100", &r->first);
+    r->n = verdict_output_seeds(text, example, &r->first);
     if (words.shrink != NULL && (r->n != 1 || words.seeds != NULL)) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --shrink 42",
                            "--shrink takes one seed, instead of --seeds"));
     }
-    if (words.print && (r->n != 1 || words.shrink != NULL || json)) {
+    if (words.print && (r->n != 1 || (words.shrink != NULL && !words.raft) || json)) {
         exit(outcome_error(OUTCOME_USAGE, "rehome sim --seeds 42 --print",
                            "--print prints the scenario of one seed, as YAML"));
     }
@@ -583,15 +587,60 @@ static void read_scenario(struct scenario_all *all, struct range *r)
                                                                   .quiet = r->ask.quiet}));
 }
 
+/* A trial draws its servers and faults itself, and its file is what can be changed or kept. */
+static int search_raft(const struct range *r, uint32_t jobs, const struct options *o)
+{
+    const struct raft_search_ask ask = {.first = r->first,
+                                        .n = r->n,
+                                        .jobs = jobs,
+                                        .plant = words.plant,
+                                        .form = form,
+                                        .json = o->json,
+                                        .quiet = o->quiet};
+    if (words.print) {
+        return raft_search_print(&ask, words.shrink != NULL);
+    }
+    return words.shrink != NULL ? raft_search_shrink(&ask) : raft_search_range(&ask);
+}
+
+static void refuse_with_raft(const char *option, bool is_given)
+{
+    if (words.raft && is_given) {
+        exit(outcome_error(OUTCOME_USAGE, "rehome sim --raft --seeds 7 --print >trial.yaml",
+                           "%s does not go with --raft, whose trials draw their own servers and "
+                           "faults; print a trial, and change or play that file",
+                           option));
+    }
+}
+
+static void refuse_others_with_raft(void)
+{
+    refuse_with_raft("--scenario", words.scenario != NULL);
+    refuse_with_raft("--profile", words.profile != NULL);
+    refuse_with_raft("--faults", words.faults != NULL);
+    refuse_with_raft("--faults-max", words.faults_max != NULL);
+    refuse_with_raft("--only", words.only != NULL);
+    refuse_with_raft("--traffic", words.traffic != NULL);
+    refuse_with_raft("--report", words.report != NULL);
+    refuse_with_raft("--sip", words.sip);
+    refuse_with_raft("--cti", words.cti);
+    refuse_with_raft("--islands", words.islands);
+}
+
 const struct options_spec command_sim_spec = {
-    .examples = "rehome sim --seeds 1..100\nrehome sim --seeds 7 --faults crash,hang --report "
-                ".\nrehome sim --shrink 7\nrehome sim --seeds 7 --print >seed.yaml\n"
-                "rehome sim --scenario subscriber-fails --seeds 1..10",
+    .examples =
+        "rehome sim --seeds 1..100\nrehome sim --seeds 7 --faults crash,hang --report "
+        ".\nrehome sim --shrink 7\nrehome sim --seeds 7 --print >seed.yaml\n"
+        "rehome sim --scenario subscriber-fails --seeds 1..10\nrehome sim --raft --seeds 1..10000",
     .lacks = OPTIONS_CLUSTER | OPTIONS_NO_WAIT,
     .doc = "Whole clusters in virtual time: the same code, no root, no network.",
     .rows = {
         {"seeds", 's', "A..B", "which seeds; each draws a cluster, its traffic and its faults",
          NULL, &words.seeds},
+        {"raft", 0, NULL,
+         "search Raft itself: each seed is a short trial of three to five servers, dense with "
+         "faults",
+         &words.raft, NULL},
         {"jobs", 'j', "N", "parallel runs; default: one for each core", NULL, &words.jobs},
         {"profile", 0, "NAME", "lab or srnd; default: drawn from the seed", NULL, &words.profile},
         {"sip", 0, NULL, "make some phones of each drawn cluster simulated SIP phones", &words.sip,
@@ -607,7 +656,7 @@ const struct options_spec command_sim_spec = {
         {"traffic", 0, "PERCENT", "only this share of the seed's traffic", NULL, &words.traffic},
         {"shrink", 0, "SEED",
          "find the fewest faults and the least traffic that make it fail; with --scenario, the "
-         "fewest of its list",
+         "fewest of its list; with --raft, the shortest exercise",
          NULL, &words.shrink},
         {"print", 0, NULL, "print the seed's scenario file, and play nothing", &words.print, NULL},
         {"scenario", 0, "NAME",
@@ -642,6 +691,7 @@ int command_sim(const struct options *o, struct view *view)
                               .cti = words.cti,
                               .islands = words.islands,
                               .quiet = o->quiet};
+    refuse_others_with_raft();
     (void)options_choice("profile", words.profile, "lab|srnd");
     read_selection(&r.ask);
     read_plant(words.plant);
@@ -650,7 +700,9 @@ int command_sim(const struct options *o, struct view *view)
     r.ask.alone = r.n == 1;
 
     int code = OUTCOME_DONE;
-    if (words.print) {
+    if (words.raft) {
+        code = search_raft(&r, jobs, o);
+    } else if (words.print) {
         code = print_scenario(&r.ask, r.first);
     } else if (words.shrink != NULL) {
         code = scenario_shrink(&r.ask, r.first, jobs, o->json);

@@ -21,8 +21,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parents[3]
-BUILD = ROOT / "build/release"
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+
+from relink import BUILD, ROOT, relink
+
 DAEMONS = BUILD / "node/main"
 QUICK = ("phones-drop", "wrapup-recorded")  # the bugs that --quick plays
 RECORDS_AWAITED = 120  # by hand, a user watches so many calls after the kill, and again after the recovery
@@ -48,25 +50,13 @@ def read_bugs() -> dict[str, Bug]:
     return {name: Bug(name, **fields) for name, fields in table.items()}
 
 
-def command_of(target: str) -> list[str]:
-    """The last command with which ninja makes the target."""
-    commands = subprocess.run(["ninja", "-C", BUILD, "-t", "commands", target], check=True, capture_output=True, text=True)
-    return shlex.split(commands.stdout.splitlines()[-1].removeprefix(": && ").removesuffix(" && :"))
-
-
 def link(bug: Bug, program: str, folder: Path) -> None:
-    """Link a copy of the program into the folder. The changed file comes first, so the linker leaves the sound one in its library."""
+    """Link a copy of the program with the bug into the folder."""
     text = (ROOT / bug.file).read_text()
     if text.count(bug.line) != 1:
         sys.exit(f"{bug.name}: {bug.file} has '{bug.line}' {text.count(bug.line)} times, not once; mend tests/meta/gross/bugs.toml")
 
-    source = folder / "bug.c"
-    source.write_text(text.replace(bug.line, bug.becomes))
-    flags = [word for word in command_of(f"{ROOT / bug.file}^") if word.startswith(("-I", "-D", "-std"))]
-
-    linker, *inputs = command_of(program)
-    inputs[inputs.index("-o") + 1] = str(folder / program)
-    if subprocess.run([linker, *flags, source, *inputs, "-O1", "-s"], cwd=BUILD).returncode != 0:
+    if not relink(program, bug.file, text.replace(bug.line, bug.becomes), folder):
         sys.exit(f"{bug.name}: the changed {bug.file} does not build; mend tests/meta/gross/bugs.toml")
 
 

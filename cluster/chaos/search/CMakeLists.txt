@@ -1,0 +1,13 @@
+rehome_library(search
+    SOURCES
+        search.c
+        trial.c
+        trial_draw.c
+        trial_play.c
+        trial_shrink.c
+    USES runner)
+
+# A program finds the supplied topologies only from two folders below the build (bundled_files.c).
+set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
+
+rehome_test(search USES search TIMEOUT 1200)

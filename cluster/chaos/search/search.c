@@ -1,0 +1,127 @@
+#include "cluster/chaos/search/search.h"
+
+#include "cluster/chaos/runner/pool.h"
+#include "cluster/terminal/tick.h"
+#include "node/base/memory.h"
+#include "node/base/minmax.h"
+#include "node/base/rand.h"
+
+#include <sys/resource.h>
+
+/* One child plays so many trials, because its first one touches all pages anew and takes ten times
+ * as long as the others. */
+#define BATCH_MAX 250
+#define LIMIT_S   600
+
+/* It is in memory that outlives the child, which a trial may crash. */
+struct batch {
+    uint32_t played, failures_n;
+    struct trial_counts counts;
+    uint64_t memory_kib;
+    struct search_failure failures[BATCH_MAX];
+};
+
+static uint64_t batch_size(const struct search *s)
+{
+    return min((s->n - 1) / s->jobs + 1, (uint64_t)BATCH_MAX);
+}
+
+static void add_counts(struct trial_counts *sum, const struct trial_counts *more)
+{
+    sum->digest += more->digest; /* a sum, so that the order of the batches does not matter */
+    sum->events += more->events;
+    sum->elections += more->elections;
+    sum->snapshots += more->snapshots;
+    sum->truncations += more->truncations;
+    sum->changes += more->changes;
+    sum->virtual_us += more->virtual_us;
+    for (size_t k = 0; k < FAULT_COUNT; k++) {
+        sum->fired[k] += more->fired[k];
+    }
+}
+
+static void end_trial(struct batch *b, uint64_t first, const struct trial_failure *failure)
+{
+    if (failure->check[0] != '\0') {
+        b->failures[b->failures_n++] = (struct search_failure){first + b->played, *failure};
+    }
+    b->played++;
+}
+
+/* This runs in the child, and again from where it was after each crash. */
+static void run_batch(void *context, uint64_t piece, void *state)
+{
+    static struct trial trial;
+    const struct search *s = context;
+    struct batch *b = state;
+    const uint64_t skipped = piece * batch_size(s);
+    trial_play_prepare();
+
+    while (b->played < min(batch_size(s), s->n - skipped)) {
+        struct trial_result result;
+        trial_play_seed(s->first + skipped + b->played, &trial, &result);
+        add_counts(&b->counts, &result.counts);
+        end_trial(b, s->first + skipped, &result.failure);
+    }
+
+    struct rusage used;
+    b->memory_kib = getrusage(RUSAGE_SELF, &used) == 0 ? (uint64_t)used.ru_maxrss : 0;
+}
+
+static void on_crash(void *context, uint64_t piece, void *state, const char *message)
+{
+    const struct search *s = context;
+    const struct trial_failure crash = trial_play_crash(message);
+    end_trial(state, s->first + piece * batch_size(s), &crash);
+}
+
+static void on_done(void *context, uint64_t piece, const void *state, const char *message)
+{
+    struct search *s = context;
+    const struct batch *b = state;
+    (void)piece;
+    (void)message;
+
+    s->done += b->played;
+    s->memory_kib = max(s->memory_kib, b->memory_kib);
+    add_counts(&s->counts, &b->counts);
+    for (uint32_t i = 0; i < b->failures_n; i++) {
+        s->failures =
+            memory_grow(s->failures, s->failures_n, &s->failures_cap, sizeof *s->failures);
+        s->failures[s->failures_n++] = b->failures[i];
+    }
+
+    if (s->progress != NULL) {
+        s->progress(s, b->failures_n);
+    }
+}
+
+static bool interrupted(void *context)
+{
+    (void)context;
+    return tick_interrupted();
+}
+
+static int by_seed(const void *a, const void *b)
+{
+    const struct search_failure *x = a;
+    const struct search_failure *y = b;
+    return compare(x->seed, y->seed);
+}
+
+bool search_run(struct search *s)
+{
+    const bool whole = pool_run(&(struct pool_work){.context = s,
+                                                    .n = (s->n - 1) / batch_size(s) + 1,
+                                                    .jobs = s->jobs,
+                                                    .limit_s = LIMIT_S,
+                                                    .result_size = sizeof(struct batch),
+                                                    .run = run_batch,
+                                                    .crashed = on_crash,
+                                                    .done = on_done,
+                                                    .stop = interrupted});
+    if (s->failures_n > 0) {
+        qsort(s->failures, s->failures_n, sizeof *s->failures, by_seed);
+    }
+    return whole;
+}

@@ -1,0 +1,32 @@
+/* search: the trials of a range of seeds, on several cores. Its memory grows only with the number
+ * of trials that fail. */
+#ifndef CLUSTER_CHAOS_SEARCH_SEARCH_H
+#define CLUSTER_CHAOS_SEARCH_SEARCH_H
+
+#include "cluster/chaos/search/trial_play.h"
+
+struct search_failure {
+    uint64_t seed;
+    struct trial_failure failure;
+};
+
+struct search {
+    uint64_t first, n;
+    uint32_t jobs;
+    const void *context;
+    /* Called whenever further trials are done, with the number of new failures, which are the last
+     * ones. May be NULL. */
+    void (*progress)(const struct search *s, size_t new_failures);
+
+    /* The results. They do not depend on `jobs`. */
+    uint64_t done;
+    struct trial_counts counts;
+    uint64_t memory_kib;             /* the highest peak of any job */
+    struct search_failure *failures; /* by seed, once the search is over; the caller frees them */
+    size_t failures_n, failures_cap;
+};
+
+/* Returns false if the search was interrupted, or no process could be started. */
+bool search_run(struct search *s);
+
+#endif

@@ -1,0 +1,42 @@
+/* trial_play: plays a trial with the runner and the checks of any simulated exercise, but keeps no
+ * run. A bug may crash the process, so call these in a child (cluster/chaos/runner/pool.h). */
+#ifndef CLUSTER_CHAOS_SEARCH_TRIAL_PLAY_H
+#define CLUSTER_CHAOS_SEARCH_TRIAL_PLAY_H
+
+#include "cluster/chaos/search/trial.h"
+#include "cluster/judge/check/history/verdict.h"
+
+#define TRIAL_PLAY_CRASH "crash" /* in place of the id of a check */
+
+/* The check that failed first. */
+struct trial_failure {
+    char check[CHECK_ID_LEN]; /* "": none did */
+    char observed[CHECK_OBSERVED_LEN];
+};
+
+struct trial_counts {
+    uint64_t digest;
+    uint64_t events, elections, snapshots, truncations, changes;
+    uint64_t fired[FAULT_COUNT];
+    int64_t virtual_us;
+};
+
+struct trial_result {
+    struct trial_failure failure;
+    struct trial_counts counts;
+};
+
+/* Let this process keep the memory of one trial for the next, which saves its page faults. */
+void trial_play_prepare(void);
+/* Draw the trial of a seed, and play it. `ret_trial` has each step before that is played, and so
+ * tells what led to a crash. */
+void trial_play_seed(uint64_t seed, struct trial *ret_trial, struct trial_result *ret);
+/* Play the steps that `t` has. Then let `seed` draw further ones, until there are `steps_n`. A
+ * broken rule of the audit ends a trial, and the steps that were not reached are cut off. */
+void trial_play(struct trial *t, uint64_t seed, uint32_t steps_n, struct trial_result *ret);
+/* The failure of a child that ended with this message. */
+struct trial_failure trial_play_crash(const char *message);
+/* Whether both have failed by the same rule, whatever the servers and the values. */
+bool trial_play_fails_alike(const struct trial_failure *a, const struct trial_failure *b);
+
+#endif

@@ -1,0 +1,24 @@
+/* trial_shrink: from a trial that fails to a short exercise that fails by the same rule.
+ *
+ * To leave out one step shifts all later events, so the usual halving soon gets stuck. This is a
+ * random walk instead. It changes the trial in some way, plays it, and goes on from there if it
+ * still fails and is no longer. At the end it accepts only changes that make the file plainer:
+ * fewer servers, default settings, round and early times. The same seed always gives the same
+ * exercise. */
+#ifndef CLUSTER_CHAOS_SEARCH_TRIAL_SHRINK_H
+#define CLUSTER_CHAOS_SEARCH_TRIAL_SHRINK_H
+
+#include "cluster/chaos/search/trial_play.h"
+
+struct trial_shrunk {
+    struct trial trial;
+    struct trial_failure failure; /* none if the seed passes */
+    uint32_t drawn;               /* steps that the seed played */
+    uint32_t played;              /* trials */
+};
+
+/* Play the seed in a child process and, with `shrinks`, shrink it if it fails. Returns false if
+ * that was interrupted. */
+bool trial_shrink(uint64_t seed, bool shrinks, struct trial_shrunk *ret);
+
+#endif

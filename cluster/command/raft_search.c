@@ -1,0 +1,266 @@
+#include "cluster/command/raft_search.h"
+
+#include "cluster/chaos/runner/scenario_sim.h"
+#include "cluster/chaos/search/search.h"
+#include "cluster/chaos/search/trial_shrink.h"
+#include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/host/run_folder.h"
+#include "cluster/terminal/advice.h"
+#include "cluster/terminal/memory_text.h"
+#include "cluster/terminal/table.h"
+#include "cluster/terminal/tick.h"
+#include "node/base/plural.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+#define SHOWN_MAX 10 /* failures that are printed */
+#define LINE_LEN  128
+
+/* "rehome sim --raft --shrink 42" */
+static const char *line_of(const struct raft_search_ask *ask, const char *option, uint64_t seed,
+                           char ret[LINE_LEN])
+{
+    snprintf(ret, LINE_LEN, "rehome sim --raft --%s %" PRIu64 "%s%.40s", option, seed,
+             ask->plant != NULL ? " --plant " : "", ask->plant != NULL ? ask->plant : "");
+    return ret;
+}
+
+/* -- A range of seeds. -- */
+
+static bool has_bar(const struct raft_search_ask *ask)
+{
+    return !ask->quiet && isatty(STDERR_FILENO) != 0;
+}
+
+static void on_progress(const struct search *s, size_t new_failures)
+{
+    const struct raft_search_ask *ask = s->context;
+    fputs(has_bar(ask) ? "\r\033[K" : "", stderr);
+
+    for (size_t i = s->failures_n - new_failures; i < s->failures_n && i < SHOWN_MAX; i++) {
+        const struct search_failure *f = &s->failures[i];
+        char line[LINE_LEN], typed[ADVICE_MAX];
+        fprintf(stderr, "seed %" PRIu64 ": %s: %s\n  shrink it:  %s\n", f->seed, f->failure.check,
+                f->failure.observed, advice_typed(line_of(ask, "shrink", f->seed, line), typed));
+    }
+
+    if (has_bar(ask) && s->done < s->n) {
+        fprintf(stderr, "%" PRIu64 " of %" PRIu64 " trials, %zu failed", s->done, s->n,
+                s->failures_n);
+    }
+}
+
+static void print_json(const struct raft_search_ask *ask, const struct search *s, double wall_s)
+{
+    const struct trial_counts *c = &s->counts;
+    json_t *faults = json_object();
+    json_t *failed = json_array();
+    json_t *failures = json_array();
+    char digest[20], line[LINE_LEN];
+    snprintf(digest, sizeof digest, "%016" PRIx64, c->digest);
+
+    for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
+        json_object_set_new(faults, fault_word(k), json_integer((json_int_t)c->fired[k]));
+    }
+    for (const struct search_failure *f = s->failures; f < s->failures + s->failures_n; f++) {
+        json_array_append_new(failed, json_integer((json_int_t)f->seed));
+        json_array_append_new(failures, json_pack("{s:I, s:s, s:o, s:s}", "seed",
+                                                  (json_int_t)f->seed, "check", f->failure.check,
+                                                  "observed", json_text_of(f->failure.observed),
+                                                  "rerun", line_of(ask, "seeds", f->seed, line)));
+    }
+
+    /* The keys are those of any `sim`, so those about phones are there too. */
+    table_json(json_pack(
+        "{s:i, s:I, s:I, s:o, s:f, s:f, s:o, s:I, s:i, s:i, s:I, s:i, s:i, s:I, s:I, s:s, s:o, "
+        "s:[]}",
+        "schema", 1, "seeds", (json_int_t)s->n, "first", (json_int_t)s->first, "failed", failed,
+        "virtual_s", (double)c->virtual_us / 1e6, "wall_s", wall_s, "faults", faults, "events",
+        (json_int_t)c->events, "legs", 0, "records", 0, "elections", (json_int_t)c->elections,
+        "pg_active", 0, "devices_lost", 0, "snapshots", (json_int_t)c->snapshots, "memory_mib",
+        (json_int_t)(s->memory_kib / 1024), "digest", digest, "failures", failures, "void"));
+}
+
+static void print_text(const struct search *s, double wall_s)
+{
+    const struct trial_counts *c = &s->counts;
+    uint64_t faults = 0;
+    for (size_t k = 0; k < FAULT_COUNT; k++) {
+        faults += c->fired[k];
+    }
+
+    printf("%" PRIu64 " %s, %zu failed: %.0f virtual seconds in %.1f s, %" PRIu64 " MiB at most\n",
+           s->n, plural_of(s->n, "trial", "trials"), s->failures_n, (double)c->virtual_us / 1e6,
+           wall_s, s->memory_kib / 1024);
+    printf("%" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, digest %016" PRIx64
+           "\n",
+           faults, plural_of(faults, "fault", "faults"), c->elections,
+           plural_of(c->elections, "election", "elections"), c->truncations,
+           plural_of(c->truncations, "overwritten log", "overwritten logs"), c->snapshots,
+           plural_of(c->snapshots, "snapshot", "snapshots"), c->digest);
+}
+
+int raft_search_range(const struct raft_search_ask *ask)
+{
+    struct search s = {.first = ask->first,
+                       .n = ask->n,
+                       .jobs = ask->jobs,
+                       .context = ask,
+                       .progress = on_progress};
+    const int64_t began_us = tick_now_us();
+    tick_catch_interrupts();
+    const bool whole = search_run(&s);
+    const double wall_s = (double)(tick_now_us() - began_us) / 1e6;
+
+    if (s.failures_n > SHOWN_MAX) {
+        outcome_progress("and %zu more failed", s.failures_n - SHOWN_MAX);
+    }
+    if (whole && ask->json) {
+        print_json(ask, &s, wall_s);
+    } else if (whole) {
+        print_text(&s, wall_s);
+    }
+
+    free(s.failures);
+    if (!whole) {
+        return tick_interrupted() ? OUTCOME_INTERRUPTED
+                                  : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+    }
+    return s.failures_n > 0 ? OUTCOME_NO : OUTCOME_DONE;
+}
+
+/* -- One seed. -- */
+
+static int find_trial(const struct raft_search_ask *ask, bool shrinks, struct trial_shrunk *ret)
+{
+    tick_catch_interrupts();
+    if (trial_shrink(ask->first, shrinks, ret)) {
+        return OUTCOME_DONE;
+    }
+    return tick_interrupted() ? OUTCOME_INTERRUPTED
+                              : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+}
+
+static bool has_failed(const struct trial_shrunk *found)
+{
+    return found->failure.check[0] != '\0';
+}
+
+static int say_that_it_passes(const struct raft_search_ask *ask)
+{
+    outcome_progress("it does not fail with seed %" PRIu64, ask->first);
+    return OUTCOME_DONE;
+}
+
+int raft_search_print(const struct raft_search_ask *ask, bool shrinks)
+{
+    static struct trial_shrunk found;
+    TRY(find_trial(ask, shrinks, &found));
+    if (shrinks && !has_failed(&found)) {
+        return say_that_it_passes(ask);
+    }
+
+    puts("# `rehome scenario run FILE --backend sim` plays it, and `rehome open --sim --scenario "
+         "FILE` shows it.");
+    trial_print(stdout, &found.trial);
+    return shrinks ? OUTCOME_NO : OUTCOME_DONE;
+}
+
+/* The file is read like any other, so the answer is the one that its reader will get. */
+static int play_file(const char *folder, const char *path, json_t **ret_verdict)
+{
+    static struct sim_outcome outcome;
+    struct scenario_all all = {0};
+    const struct scenario *s = NULL;
+
+    int code = scenario_open(path, &all, &s);
+    if (code == OUTCOME_DONE) {
+        const struct scenario_sim_options options = {.scenario = s,
+                                                     .trigger = &s->triggers[0],
+                                                     .seed = strtoull(scenario_seed(s), NULL, 10),
+                                                     .folder = folder,
+                                                     .quiet = true};
+        code = scenario_sim_run(&options, &outcome, ret_verdict);
+    }
+
+    scenario_free(&all);
+    return code;
+}
+
+/* Save the exercise in the folder of a new run, and play it there unless that would crash. */
+static int keep_least(const struct raft_search_ask *ask, const struct trial_shrunk *found,
+                      char ret_path[SCENARIO_PATH_LEN], json_t **ret_verdict)
+{
+    struct workdir workdir;
+    struct out_file file;
+    char name[NAME_LEN], folder[WORKDIR_PATH_MAX];
+    snprintf(name, sizeof name, "trial-%" PRIu64, ask->first);
+    TRY(workdir_find(&workdir));
+    TRY(run_folder_make(&workdir, name, folder));
+
+    snprintf(ret_path, SCENARIO_PATH_LEN, "%.*s/%s.yaml", SCENARIO_PATH_LEN - 2 * NAME_LEN, folder,
+             name);
+    trial_print(out_file_begin(&file), &found->trial);
+    TRY(out_file_end(&file, ret_path));
+    if (strcmp(found->failure.check, TRIAL_PLAY_CRASH) == 0) {
+        return OUTCOME_DONE;
+    }
+
+    TRY(play_file(folder, ret_path, ret_verdict));
+    run_folder_point(&workdir, folder);
+    return OUTCOME_DONE;
+}
+
+static void print_least(const struct raft_search_ask *ask, const struct trial_shrunk *found,
+                        const char *path, const json_t *verdict)
+{
+    printf("seed %" PRIu64 ": %u of %u steps %s enough, after %u trials:\n\n", ask->first,
+           found->trial.steps_n, found->drawn, plural_of(found->trial.steps_n, "is", "are"),
+           found->played);
+    trial_print(stdout, &found->trial);
+    putchar('\n');
+
+    if (verdict != NULL) {
+        judge_print(verdict, ask->form);
+    } else {
+        printf("The last of these steps leads to a crash: %s\n", found->failure.observed);
+    }
+
+    char line[ADVICE_MAX] = "rehome open --sim --scenario";
+    char typed[ADVICE_MAX];
+    (void)advice_add(line, sizeof line, path);
+    printf("%s  %s\n", verdict != NULL ? "watch it:" : "the file:",
+           verdict != NULL ? advice_typed(line, typed) : path);
+}
+
+int raft_search_shrink(const struct raft_search_ask *ask)
+{
+    static struct trial_shrunk found;
+    TRY(find_trial(ask, true, &found));
+    if (!has_failed(&found)) {
+        return say_that_it_passes(ask);
+    }
+
+    char path[SCENARIO_PATH_LEN];
+    json_t *verdict = NULL;
+    TRY(keep_least(ask, &found, path, &verdict));
+
+    if (ask->json) {
+        char line[ADVICE_MAX] = "rehome sim --scenario";
+        (void)advice_add(line, sizeof line, path);
+        table_json(json_pack("{s:i, s:I, s:s, s:o, s:i, s:i, s:i, s:o, s:o, s:O*}", "schema", 1,
+                             "seed", (json_int_t)ask->first, "check", found.failure.check,
+                             "observed", json_text_of(found.failure.observed), "drawn",
+                             (int)found.drawn, "left", (int)found.trial.steps_n, "played",
+                             (int)found.played, "file", json_text_of(path), "rerun",
+                             json_text_of(line), "raft", json_object_get(verdict, "raft")));
+    } else {
+        print_least(ask, &found, path, verdict);
+    }
+
+    json_decref(verdict);
+    return OUTCOME_NO;
+}

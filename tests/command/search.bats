@@ -1,0 +1,130 @@
+#!/usr/bin/env bats
+# `sim --raft`, and the exercises with times that it writes. tests/sim/search has the mistakes that it must find.
+
+bats_require_minimum_version 1.5.0
+load helper
+
+setup() {
+    rehome_find
+    cd "$BATS_TEST_TMPDIR" || return
+}
+
+# file LINE...: write mine.yaml.
+file() { printf '%s\n' "$@" >mine.yaml; }
+play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
+
+# refused WORDS STEP...: an exercise with these steps is refused with these words, and with its place.
+refused() {
+    file 'servers: 3' 'when:' "${@:2}"
+    run -78 play
+    [[ "$output" == *"mine.yaml:"[0-9]*"$1"* ]]
+}
+
+@test "search: its JSON has the keys of any sim" {
+    run -0 --separate-stderr "$REHOME" sim --seeds 1 --faults none --traffic 0 --profile lab --json
+    keys=$(jq -c keys <<<"$output")
+
+    run -0 --separate-stderr "$REHOME" sim --raft --seeds 11..30 --json
+    jq_true --argjson keys "$keys" 'keys == $keys and .seeds == 20 and .first == 11 and .failed == [] and .elections > 100' <<<"$output"
+}
+
+@test "search: a printed trial is an exercise with as many winners" {
+    "$REHOME" sim --raft --seeds 7 --print >mine.yaml
+    elections=$("$REHOME" sim --raft --seeds 7 --json | jq .elections)
+
+    run -0 --separate-stderr play --json
+    jq_true --argjson n "$elections" '.verdict == "pass" and ([.raft.elections[] | select(.won)] | length) >= $n' <<<"$output"
+    run -0 --separate-stderr "$REHOME" sim --scenario ./mine.yaml --json
+    jq_true --argjson n "$elections" '.elections == $n' <<<"$output"
+}
+
+@test "search: a seed that passes has nothing to shrink" {
+    run -0 --separate-stderr "$REHOME" sim --raft --shrink 7 --print
+    [ "$output" = "" ]
+    [[ "$stderr" == *"it does not fail with seed 7"* ]]
+}
+
+@test "search: the options of whole sites are refused" {
+    run -64 "$REHOME" sim --raft
+    [[ "$output" == *"sim --raft --seeds 1..10000"* ]]
+    for option in "--faults crash" "--scenario subscriber-fails" "--report out" --sip; do
+        # shellcheck disable=SC2086 # an option and its value
+        run -64 "$REHOME" sim --raft --seeds 1 $option
+        [[ "$output" == *"${option% *} does not go with --raft"* ]]
+    done
+}
+
+@test "timed: a step hits what is under way, and the timers run" {
+    file 'servers: 3' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S1}' \
+        '  - {at: 100ms, step: write, target: S1, value: 21}' \
+        '  - {at: 105ms, step: break, target: S1, how: power}' \
+        '  - {at: 1s, step: read, target: S2}'
+    run -0 --separate-stderr play --json
+    jq_true '.raft.elections[0] | .candidate == "S1" and .step == 1 and .by == "step"' <<<"$output"
+    jq_true '.raft.elections[-1] | .won and .step == 3 and .by == "timer"' <<<"$output"
+    jq_true '[.raft.operations[] | [.outcome, .value]] == [["unknown", "21"], ["ok", "21"]]' <<<"$output"
+}
+
+@test "timed: a step that cannot be done is left out, and the answer says why" {
+    file 'servers: 3' 'when:' \
+        '  - {at: 10ms, step: drop, sides: S1 / S2}' \
+        '  - {at: 20ms, step: lead, target: S2}' \
+        '  - {at: 30ms, step: time_out, target: S3}' \
+        '  - {at: 200ms, step: lead, target: S2}'
+    run -0 play
+    [[ "$output" == *"drop S1 / S2, at: 10ms"*"left out: no message is in flight"* ]]
+    [[ "$output" == *"lead S2, at: 20ms"*"left out: there is no leader"* ]]
+    [[ "$output" == *"S2 leader "* ]]
+}
+
+@test "timed: servers without a majority need not settle" {
+    file 'servers: 3' 'when:' '  - {at: 10ms, step: break, target: S1}' '  - {at: 10ms, step: break, target: S2}'
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"they need not settle"* ]]
+}
+
+@test "timed: a healthy majority that has no leader in time fails" {
+    file 'servers: 3' 'when: [{at: 10ms, step: break, target: S1}]' 'finally: [{step: settled, within: 20ms}]'
+    run -1 play
+    [[ "$output" == *"no leader is elected, although S2,S3 are healthy"* ]]
+}
+
+@test "timed: bad times and steps are named" {
+    refused "the step heal needs at" '  - {at: 10ms, step: break, target: S1}' '  - {step: heal}'
+    refused 'only `actions` have a time' '  - {step: break, target: S1}' '  - {at: 10ms, step: heal}'
+    refused "5ms is earlier than the step before it" '  - {at: 10ms, step: break, target: S1}' '  - {at: 5ms, step: heal}'
+    refused "the step quorum takes time" '  - {at: 10ms, step: quorum}'
+    refused "cannot expect a value" '  - {at: 10ms, step: read, target: S1, value: 21}'
+    refused '`how: disk_slow` and `by` go together' '  - {step: break, target: S1, how: disk_slow}'
+    refused "only a process that is killed can lose its disk" '  - {step: break, target: S1, how: hang, wipe: true}'
+}
+
+@test "exercise: break can wipe a disk, or slow it" {
+    file 'servers: 3' 'when:' \
+        '  - {step: write, target: S1, value: 21}' \
+        '  - {step: break, target: S2, how: crash, wipe: true}' \
+        '  - {step: break, target: S3, how: disk_slow, by: 20ms}' \
+        '  - {step: heal, target: S2}' \
+        '  - {step: read, target: S2, value: 21}'
+    run -0 play
+    [[ "$output" == *"S2 came back with an empty disk"* ]]
+
+    run -64 "$REHOME" scenario run ./mine.yaml
+    [[ "$output" == *"is played only in the simulation"* ]]
+}
+
+@test "exercise: a follower catches up although it has compacted the entry that the leader asks about" {
+    file 'servers: 3' 'raft: {snapshot_every: 10000, snapshot_keeps: 1}' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S1}' \
+        '  - {at: 100ms, step: write, target: S1, value: 21}' \
+        '  - {at: 200ms, step: snapshot, target: S1}' \
+        '  - {at: 300ms, step: cut, sides: S2 / S1, one_way: true}' \
+        '  - {at: 310ms, step: write, target: S1, value: 22}' \
+        '  - {at: 390ms, step: snapshot, target: S2}' \
+        '  - {at: 440ms, step: break, target: S2}' \
+        '  - {at: 450ms, step: heal}' \
+        '  - {at: 500ms, step: write, target: S1, value: 23}'
+    run -0 --separate-stderr play --json
+    jq_true '[.raft.logs[].commit] | unique | length == 1' <<<"$output"
+}
