@@ -1,4 +1,4 @@
-"""Compare `rehome impact` with the failures in rows.toml, and docs/reference/published.md with that table.
+"""Compare `rehome impact` with the failures in rows.toml, and docs/development/published.md with that table.
 
 A row passes if the result is what its mark says: a row with `differs` fails when it agrees, so that the page stays true.
 Exits with 0 if all pass, 1 if one fails, and 2 if the table is malformed.
@@ -97,7 +97,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="tests/sim/published/run", description=__doc__)
     parser.add_argument("ids", metavar="ID", nargs="*", help="only these rows")
     parser.add_argument("--long", action="store_true", help="also the rows that take long")
-    parser.add_argument("--write", action="store_true", help="only write the tables of docs/reference/published.md")
+    parser.add_argument("--write", action="store_true", help="only write the tables of docs/development/published.md")
     options = parser.parse_args()
 
     published = table.read()
@@ -113,7 +113,7 @@ def main() -> int:
     chosen = options.ids or [name for name, row in testable.items() if options.long or not row.long]
     results = run_rows([testable[name] for name in chosen])
     if page != table.PAGE.read_text(encoding="utf-8"):
-        print("not ok page: docs/reference/published.md is not what rows.toml says: run tests/sim/published/run --write")
+        print("not ok page: docs/development/published.md is not what rows.toml says: run tests/sim/published/run --write")
         results["failed"] += 1
 
     print(table.score(published))

@@ -1,4 +1,4 @@
-"""The table of published failures: reads rows.toml, and writes its part of docs/reference/published.md."""
+"""The table of published failures: reads rows.toml, and writes its part of docs/development/published.md."""
 
 import re
 from collections import Counter
@@ -9,7 +9,7 @@ import tomllib
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
-PAGE = ROOT / "docs" / "reference" / "published.md"
+PAGE = ROOT / "docs" / "development" / "published.md"
 GENERATED = re.compile(r"(?<=<!-- begin: tests/sim/published/run --write -->\n).*(?=<!-- end -->\n)", re.DOTALL)
 
 
