@@ -87,8 +87,7 @@ class SiteDraw(Chance):
         return traffic | self.optional(0.2, fickle_percent=self.percent())
 
     def raft(self) -> Fields:
-        # With a spread below the latency of a scenario's links, Raft itself may split the votes for ever.
-        fields = self.optional(0.3, election_timeout=f"{self.within(150, 1000)}ms", election_spread=f"{self.within(100, 1000)}ms",
+        fields = self.optional(0.3, election_timeout=f"{self.within(150, 1000)}ms", election_spread=f"{self.within(20, 1000)}ms",
                                heartbeat=f"{self.within(10, 30)}ms", pre_vote=self.chance(0.3), fast_failover=self.chance(0.3),
                                voters=self.within(3, 7), snapshot_every=self.within(64, 5000), snapshot_keeps=self.within(1, 64))
         return fields | self.optional(0.5, reads=self.one_of(["entry", "index"]))
