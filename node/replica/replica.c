@@ -378,15 +378,17 @@ static struct duration retry_wait(const struct replica *r, struct instant now)
     return (struct duration){min(wait_us, duration_ms(LOST_RETRY_MAX_MS).us)};
 }
 
-/* Campaign again and again until `lost_until`. One attempt is not enough: libraft does not
- * campaign while it is writing entries, and voters that have not noticed the loss yet refuse. */
+/* Campaign again and again until `lost_until`. One attempt is not enough: libraft does not campaign
+ * while it is writing entries, and voters that have not noticed the loss yet refuse. A node that
+ * meanwhile learns of its removal stops. */
 static void campaign_after_loss(struct replica *r, struct instant now)
 {
     if (!instant_reached(now, r->lost_at)) {
         return;
     }
 
-    if (!still_leaderless(r) || instant_reached(now, r->lost_until)) {
+    if (!still_leaderless(r) || replica_members_stays_out(r) ||
+        instant_reached(now, r->lost_until)) {
         r->lost_at = INSTANT_NEVER;
         return;
     }

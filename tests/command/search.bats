@@ -128,3 +128,12 @@ refused() {
     run -0 --separate-stderr play --json
     jq_true '[.raft.logs[].commit] | unique | length == 1' <<<"$output"
 }
+
+@test "exercise: a server that learns of its removal stops the campaign that it began when its leader died" {
+    file 'servers: 4' 'raft: {pre_vote: true, fast_failover: true}' 'link_jitter: 8ms' 'when:' \
+        '  - {at: 230ms, step: remove, target: S3}' \
+        '  - {at: 420ms, step: lead, target: S4}' \
+        '  - {at: 520ms, step: break, target: S2}'
+    run -0 --separate-stderr play --json
+    jq_true '.raft.logs[2].state == "spare"' <<<"$output"
+}
