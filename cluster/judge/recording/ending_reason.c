@@ -90,8 +90,9 @@ static const struct site_fault *last_fault(const struct telling *t, uint64_t pro
 static void add_time(struct telling *t, int64_t at_us)
 {
     char time[PAGE_TIME_LEN];
+    const char *since = t->h->rehearsed_us != 0 ? "after the cluster's start" : "into the run";
     json_text_add(t->text, " %s %s", page_time(at_us - t->h->begin_us, time),
-                  t->j->run.trimmed != NULL ? "after the last trim" : "into the run");
+                  t->j->run.trimmed != NULL ? "after the last trim" : since);
 }
 
 /* ", 412 ms after sub1 was killed"; nothing for NULL. */
@@ -367,9 +368,13 @@ static bool has_split_votes(const struct telling *t)
     int64_t led = 0;
     int64_t term = 0;
     for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if (e->kind == EVENT_RAFT_STATE && e->at.us <= t->r->example.at_us) {
-            term = max(term, event_raft_state_term(e));
-            led = event_raft_state_state(e) == RAFT_STATE_LEADER ? term : led;
+        if (e->kind != EVENT_RAFT_STATE || e->at.us > t->r->example.at_us) {
+            continue;
+        }
+
+        term = max(term, event_raft_state_term(e));
+        if (event_raft_state_state(e) == RAFT_STATE_LEADER) {
+            led = term;
         }
     }
 
