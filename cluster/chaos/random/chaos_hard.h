@@ -10,8 +10,9 @@
  * so that LIVE-2 judges the time in which it lasts, and LIVE-1 or LIVE-2 the recovery from it.
  *
  * Before the first round come three single faults, with calm around each: of the phones' node, the
- * active PG side and a controller side. Only there can the checks enforce every bound. Unless the user
- * has named the kinds, members then leave and return during other faults, and one is replaced.
+ * active PG side and a controller side. Only there can the checks enforce every bound. Unless the
+ * user has named the kinds, members then leave and return during other faults, and one is
+ * replaced.
  *
  * The random numbers are a stream of their own. */
 #ifndef CLUSTER_CHAOS_RANDOM_CHAOS_HARD_H

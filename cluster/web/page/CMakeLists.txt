@@ -57,5 +57,6 @@ target_link_libraries(rehome_page PUBLIC m)
 
 rehome_test(report USES page good_files)
 rehome_test(report_here USES page good_files)
+rehome_test(report_reasons USES page good_files)
 
 set_source_files_properties(recording_judge.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")

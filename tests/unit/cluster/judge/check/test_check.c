@@ -13,8 +13,8 @@ static enum verdict whole;
 /* The site of the good run has one controller side and one logger.
  * test_check_mds.c has runs with two. Its nodes are of an older revision than LIVE-2 and REG-5
  * need, which test_check_live.c and test_check_writes.c cover. So are they for the checks of
- * outcomes and AGT-2, which test_damage.c covers. It logs neither marks of the log nor writes, which
- * test_check_replication.c has. */
+ * outcomes and AGT-2, which test_damage.c covers. It logs neither marks of the log nor writes,
+ * which test_check_replication.c has. */
 static enum verdict due(const struct check_result *result, enum verdict usual)
 {
     const char *const left_out = "MDS-1 TCD-3 REG-5 LIVE-2 CALL-3 CALL-4 TCD-4 AGT-2 AGT-3";

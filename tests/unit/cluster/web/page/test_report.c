@@ -404,49 +404,6 @@ TEST(test_report__a_failure_that_only_the_simulation_saw_fails_its_recorded_run)
     tear_down();
 }
 
-TEST(test_report__a_failure_of_the_audit_leads_to_the_events_of_its_process)
-{
-    char steps[256];
-    good_run_make();
-    snprintf(steps, sizeof steps,
-             "{\"simulated\": [{\"id\": \"STATE-SIM\", \"at_us\": %lld, \"process\": 2}]}",
-             (long long)good.begin_us + 1500000);
-    judge_with(steps);
-
-    assert_non_null(strstr(first_reason("command"), "--node sub1 --at 1.501s"));
-    tear_down();
-}
-
-TEST(test_report__a_failure_of_raft_comes_before_an_earlier_one_of_the_phones)
-{
-    good_run_make();
-    good_run_find(EVENT_RAFT_SERVING, GOOD_SUB2, 0)->value = 30;
-    good_run_find(EVENT_REGISTER_ACKED, GOOD_SUB1, 0)->at.us -= 900 * GOOD_MS;
-    judge_run();
-
-    const json_t *reasons = json_object_get(json_object_get(answer, "ending"), "reasons");
-    assert_string_equal(first_reason("check"), "RAFT-3");
-    assert_string_equal(json_string_value(json_object_get(json_array_get(reasons, 1), "check")),
-                        "REG-1");
-    tear_down();
-}
-
-/* The command logs the heal of a removal only when the node is a member again. */
-TEST(test_report__a_member_that_never_returns_is_not_blamed_on_an_unhealed_fault)
-{
-    const char *const faults[] = {"replace", "crash"};
-    for (size_t i = 0; i < 2; i++) {
-        good_run_make();
-        good_run_fault(EVENT_FAULT, GOOD_PUB, faults[i], GOOD_RETURN + 5000 * GOOD_MS);
-        good_run_event(EVENT_RAFT_STATE, GOOD_SUB2, GOOD_RETURN + 6000 * GOOD_MS)->value2 = 3;
-        judge_run();
-
-        assert_string_equal(first_reason("check"), "LIVE-1");
-        assert_int_equal(strstr(first_reason("advice"), "never undone") != NULL, i);
-        tear_down();
-    }
-}
-
 /* The verdict of a run with an impossible step, in which one check failed. */
 static enum verdict verdict_beside_impossible_step(const char *id, bool safety_first)
 {
