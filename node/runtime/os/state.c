@@ -176,6 +176,11 @@ static enum err sweep(DIR *list, const char *dir, const char *into, const char *
         }
     }
 
+    /* A rename syncs only its new folder. After a power cut, no file may be back without `last`. */
+    if (fsync(dirfd(list)) != 0) {
+        return ERR_IO;
+    }
+
     TRY(move_into(dir, into, last));
     return fsync(dirfd(list)) == 0 ? ERR_OK : ERR_IO;
 }
