@@ -1,6 +1,7 @@
 /* faults, heal: list the active faults, and undo them. */
 #include "cluster/command/command.h"
 #include "cluster/command/fault_progress.h"
+#include "cluster/command/power_notice.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/breaking/leftovers.h"
@@ -59,7 +60,7 @@ static void list_rows(const struct cluster *c, const struct faults *f)
         table_number(table, packets >= 0, (uint64_t)packets);
 
         char typed[ADVICE_MAX];
-        faults_undo(one, text);
+        power_notice_undo(c, one, text);
         table_cell(table, "%s", advice_typed(text, typed));
     }
 

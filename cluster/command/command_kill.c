@@ -257,13 +257,13 @@ static void print_faults(const struct view *s, const struct fault *faults, uint3
     }
 }
 
-static json_t *killed_json(const struct fault *faults, uint32_t n)
+static json_t *killed_json(const struct cluster *c, const struct fault *faults, uint32_t n)
 {
     json_t *list = json_array();
     for (uint32_t i = 0; i < n; i++) {
         const struct fault *f = &faults[i];
         char undo[FAULTS_TEXT_LEN], aimed[ADVICE_MAX];
-        faults_undo(f, undo);
+        power_notice_undo(c, f, undo);
         json_array_append_new(
             list, json_pack("{s:s, s:s, s:s, s:I, s:s}", "target", faults_name(f), "service",
                             label_or(service_word, ""), "how", fault_row(f->kind)->how, "at_us",
@@ -313,7 +313,7 @@ int command_kill(const struct options *o, struct view *s)
     }
 
     if (o->json) {
-        print_json(o, killed_json(faults, all.n));
+        print_json(o, killed_json(&s->cluster, faults, all.n));
     }
     return code;
 }

@@ -1,6 +1,7 @@
 /* status, pg: the state of the processes, as one screen or as one JSON object. */
 #include "cluster/command/command.h"
 #include "cluster/command/pg_switch.h"
+#include "cluster/command/power_notice.h"
 #include "cluster/command/status_json.h"
 #include "cluster/judge/figures/site_procs.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
@@ -222,7 +223,7 @@ static void headline(struct view *s, const struct faults *faults, bool healthy,
         char text[FAULTS_TEXT_LEN], how[FAULTS_TEXT_LEN], undo[FAULTS_TEXT_LEN];
         faults_text(&s->cluster.topology, f, text);
         faults_how(f, how);
-        faults_undo(f, undo);
+        power_notice_undo(&s->cluster, f, undo);
         int at = printf("fault  %s (%s) %lld s ago", text, how, seconds_since(s, f->at_us));
         end_with_undo(s, at, undo);
     }

@@ -69,3 +69,15 @@ bool power_notice_has_undo(const struct cluster *c, const struct fault *faults, 
     json_decref(hints);
     return all;
 }
+
+void power_notice_undo(const struct cluster *c, const struct fault *f, char ret[FAULTS_TEXT_LEN])
+{
+    json_t *hints = hints_of(c);
+    const char *command = json_string_value(json_object_get(hints, f->target));
+    if (f->kind == FAULT_POWER && command != NULL) {
+        snprintf(ret, FAULTS_TEXT_LEN, "%s", command);
+    } else {
+        faults_undo(f, ret);
+    }
+    json_decref(hints);
+}

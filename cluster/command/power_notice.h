@@ -10,5 +10,7 @@
 void power_notice_print(const struct cluster *c, const struct fault *faults, uint32_t n);
 /* Whether that names such a command for all the faults, so that `rehome start` is no way back. */
 bool power_notice_has_undo(const struct cluster *c, const struct fault *faults, uint32_t n);
+/* As faults_undo, but for a power cut the command of --power-hints, if there is one. */
+void power_notice_undo(const struct cluster *c, const struct fault *f, char ret[FAULTS_TEXT_LEN]);
 
 #endif

@@ -74,6 +74,19 @@ END
     [[ "$output" == *"sub1 runs, but cannot be reached"*firewall* && "$output" != *hung* ]]
 }
 
+@test "a machine of another lab that answers for the address of a process is not taken for a firewall" {
+    rehome "${up[@]}"
+    rehome kill sub1 --no-wait
+
+    ip netns add "$SPACE-other"
+    plug other visible 192.168.56.2
+    card=$(ip -n "$SPACE-other" -br link show visible | awk '{ print $3 }')
+    there op ip neigh replace 192.168.56.2 lladdr "$card" dev visible
+
+    run -75 rehome start sub1
+    [[ "$output" == *"another machine has its address 192.168.56.2"*"$card"* && "$output" != *firewall* ]]
+}
+
 # A new sshd adds up 5 s for each refusal, and locks the address out when it has more than 15 s left. A busy machine makes fewer logins.
 @test "the page server does not keep logging in to hosts that refuse its key" {
     refusals() { cat "$MACHINES"/{pga,pgb,icma,fleet}.log | grep -c 'closed by authenticating user' || true; }

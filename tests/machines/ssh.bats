@@ -171,19 +171,27 @@ pid_on() {
 
 @test "kill names the way back before it cuts the power, and warns of what goes with the machine" {
     machines_up
-    printf '%s\n' "pgb vagrant up pgb" "fleet vagrant up pgb" >"$BATS_TEST_TMPDIR/hints"
+    printf '%s\n' "icma vagrant up pga" "pgb vagrant up pgb" "fleet vagrant up pgb" >"$BATS_TEST_TMPDIR/hints"
     rehome "${up[@]}" --power-hints "$BATS_TEST_TMPDIR/hints" --quiet
 
     run -0 rehome kill sub2 --how power --no-wait
     [[ "$output" == *"undo:  rehome start sub2" && "$output" != *warning* ]]
+
+    [ "$(rehome kill icma --how power --no-wait --json --quiet | jq -r '.. | .undo? // empty')" = "vagrant up pga" ]
+    run -1 rehome status
+    [[ "$output" == *"undo: rehome start sub2"*"undo: vagrant up pga"* ]]
+    [[ "$(rehome faults)" == *"rehome start sub2"*"vagrant up pga"* ]]
 
     # The command runs on pgb, and the power program ends it.
     there op ip addr add 192.168.56.22/32 dev lo
     printf '#!/bin/sh\nkill -KILL "$COMMAND"\n' >"$MACHINES/power"
     run -137 sh -c 'COMMAND=$$ exec "$@"' sh nsenter --net="/run/netns/$SPACE-op" "$REHOME" kill pgb --how power
     [[ "$output" == *"the phones, the live page and this command go with the machine of pgb"*"vagrant up pgb" ]]
+
+    # That machine is on again if it runs the next command.
+    run rehome down --no-report
+    [[ "$output" == *"not reached: sub2, icma; nothing was removed"* ]]
     there op ip addr del 192.168.56.22/32 dev lo
-    rm "$REHOME_HOME/clusters/machines/ssh/pgb.off"
 }
 
 @test "a process recovers from a kill, a hang, a stop, an unplugged network and a power cut" {

@@ -1,5 +1,6 @@
 #include "cluster/lab/host/deploy.h"
 
+#include "cluster/lab/host/knock.h"
 #include "cluster/lab/host/old_peer.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/terminal/memory_text.h"
@@ -453,6 +454,10 @@ int deploy_remove(const struct cluster *c, uint64_t procs, bool destroy)
     uint32_t n = 0;
     int code = OUTCOME_DONE;
     PROC_SET_EACH (id, procs) {
+        /* A command that cut the power of its own machine could not note that it is on again. */
+        if (knock_is_here(c, id)) {
+            machines_set_off(c, topology_name(&c->topology, id), false);
+        }
         jobs[n++] = remove_job(c, &l, id, destroy);
     }
 

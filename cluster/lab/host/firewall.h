@@ -6,7 +6,8 @@
 #include "cluster/lab/host/workdir.h"
 
 /* For a process that does not answer: fail with OUTCOME_TIMEOUT and a message if it runs on another
- * machine, and no connection to it can be made. */
+ * machine, and no connection to it can be made. The message names a machine that has taken its
+ * address. */
 MUST_CHECK int firewall_check(const struct cluster *c, struct proc_id id);
 
 #endif
