@@ -37,7 +37,8 @@ set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 # Assertions are on in every build, so no build defines NDEBUG.
-# -g1 gives a backtrace its lines, and compiles faster than -g. A folder may lower REHOME_OPTIMISE.
+# -g1 gives a backtrace its lines, and compiles faster than -g. A folder may lower REHOME_OPTIMISE, which also applies to
+# Debian's packages, whose build type is None.
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-g1")
 set(CMAKE_C_FLAGS_RELEASE "-O2")
 set(REHOME_OPTIMISE -O2)
@@ -66,7 +67,7 @@ function(rehome_compile target)
     target_include_directories(${target} PUBLIC ${REHOME_SOURCE_DIR} ${PROJECT_BINARY_DIR})
     target_compile_options(${target} PRIVATE ${REHOME_WARNINGS} -fno-omit-frame-pointer
                                              -ffile-prefix-map=${REHOME_SOURCE_DIR}=./)
-    target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo>:${REHOME_OPTIMISE}>)
+    target_compile_options(${target} PRIVATE $<$<CONFIG:RelWithDebInfo,None>:${REHOME_OPTIMISE}>)
     if(arg_GENERATED)
         target_compile_options(${target} PRIVATE -Wno-cast-qual)
     endif()

@@ -5,6 +5,7 @@
 #   archive_get ARG...        apt-get, as root; it waits while another apt holds a lock, and says so on the descriptor REHOME_NOTICES
 #   archive_cache ARG...      apt-cache
 #   archive_update            apt-get update
+#   archive_distrust_lists    make the next archive_update fetch all lists again
 #   archive_failed            whether that failed for the archive's own lists; archive_own_trouble prints how
 #   archive_download_failed   whether the last archive_get could not fetch a file
 #   archive_finish_dpkg       finish what an interrupted dpkg has left; fails if apt must do the rest
@@ -16,7 +17,8 @@
 apt_folder=/etc/apt
 os_release=/etc/os-release
 
-archive_options=()
+# A machine's clock is behind after its host has slept, and apt would refuse lists that are younger. Old lists are still refused.
+archive_options=(-o Acquire::Max-FutureTime=31536000)
 archive_cache_options=()
 
 # The warnings and errors of the last apt-get.
@@ -106,7 +108,7 @@ archive_take_mirror() {
     apt_folder=$1
     mkdir "$apt_folder/sources.list.d"
     archive_write_sources
-    archive_options=(-o "Dir::Etc::SourceList=$apt_folder/sources.list" -o "Dir::Etc::SourceParts=$apt_folder/sources.list.d"
+    archive_options+=(-o "Dir::Etc::SourceList=$apt_folder/sources.list" -o "Dir::Etc::SourceParts=$apt_folder/sources.list.d"
         -o APT::Get::List-Cleanup=false)
 }
 
@@ -189,9 +191,22 @@ archive_get() {
     return "$status"
 }
 
+# apt does not sync its lists, so a power cut can empty them. It would keep those for as long as the archive does not change.
+archive_distrust_lists() {
+    archive_lists_suspect=yes
+}
+
+archive_discard_lists() {
+    local lists
+    eval "$(apt-config shell lists Dir::State::lists/d)"
+    as_root find "${lists:?}" -type f ! -name lock -delete
+    archive_lists_suspect=""
+}
+
 # apt-get exits with 0 if the network fails, so its status does not tell whether the lists were fetched: archive_failed does.
 archive_update() {
     local status=0
+    [ -z "${archive_lists_suspect:-}" ] || archive_discard_lists
     archive_get -q update || status=$?
 
     # Many set only https_proxy, and Debian's container images ask for the archive by http.

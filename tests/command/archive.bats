@@ -227,6 +227,30 @@ interrupted() {
     done
 }
 
+@test "a machine fetches the lists again that a power cut has emptied, before a build and before an installation" {
+    export http_proxy=http://$tinyproxy_login@$proxy
+    power_cut() { find "$root/var/lib/apt/lists" -name '*_Packages*' -exec truncate --size 0 {} \; -print | grep .; }
+    packages base-files
+
+    power_cut
+    packages --repair nftables
+    has nftables 1
+
+    power_cut
+    machine
+    has tool 1
+}
+
+@test "lists that are younger than the machine's clock are accepted" {
+    export http_proxy=http://$tinyproxy_login@$proxy
+    (cd "$BATS_TEST_TMPDIR/served/debian/dists/trixie" && gpg --quiet --decrypt InRelease 2>/dev/null |
+        sed "s/^Date: .*/Date: $(date -uR -d '2 days')/" | gpg --quiet --clearsign >later 3>&- && mv later InRelease)
+    gpgconf --kill gpg-agent
+
+    packages --repair tool
+    has tool 1
+}
+
 @test "a proxy that refuses https is named, with the archive's http address as the mirror" {
     local source
     kill "$tinyproxy_pid"
