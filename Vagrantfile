@@ -30,10 +30,10 @@ require_relative "deploy/vagrant/settings"
 
 dot = File.expand_path(ENV["VAGRANT_DOTFILE_PATH"] || ".vagrant", __dir__)
 settings = Rehome::Settings.new(dot, File.join(__dir__, "deploy/topologies/vagrant.yaml"))
-made = Dir.glob("machines/*/*/id", base: dot).map { |id| id.split("/")[1] }
+made = settings.made
 begin
-  plan = Rehome::Plan.new(settings.topology, apart: settings["REHOME_MACHINES"] == "all")
-  plan.check_made(made) unless (ARGV & %w[up provision reload]).empty?
+  plan = settings.plan
+  plan.check_made(made, settings.kept_plan) unless (ARGV & %w[up provision reload]).empty?
   if ARGV.include?("up")
     Rehome::Plan.check_profile(settings["REHOME_PROFILE"])
     Rehome::Network.check_mirror(settings["REHOME_MIRROR"])
@@ -83,7 +83,7 @@ Vagrant.configure("2") do |config|
       %w[virtualbox libvirt].each do |name|
         machine.vm.provider name do |provider, override|
           provider.memory = settings.memory(planned)
-          provider.cpus = planned == plan.machines.first ? 2 : 1
+          provider.cpus = planned == plan.machines.first ? Rehome::Plan.compilers(settings.memory(planned)) : 1
           provider.linked_clone = true if name == "virtualbox"
 
           # Fedora's default is a session, which cannot make networks.

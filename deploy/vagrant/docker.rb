@@ -4,11 +4,11 @@
 # sshd. In place of --privileged it gets four more capabilities, but none to load modules, set the clock or reboot; with SYS_ADMIN it is still
 # no security boundary. It mounts only its own control group, because the host's would hand the host's services to its systemd.
 #
-# Vagrant starts and stops the containers. The image and the networks are made here: Vagrant would build the image once for each
-# machine, and its code for networks cannot read what podman answers.
+# Vagrant starts and stops the containers. The image is made here, because Vagrant would build it once for each machine.
 
 require "digest"
 require "tmpdir"
+require_relative "docker_networks"
 require_relative "error"
 require_relative "network"
 require_relative "ports"
@@ -127,49 +127,12 @@ module Rehome
       error.extra_data.values_at(:stdout, :stderr).flat_map { |text| text.to_s.scrub.lines.last(8) }.join.strip
     end
 
-    # The names contain a digest of Vagrant's folder, so that one clone never uses or removes the networks of another.
-    def network_names(machine)
-      clone = Digest::SHA256.hexdigest(machine.env.local_data_path.to_s)[0, 8]
-      %w[visible private third].map { |network| "rehome-#{clone}-#{network}" }
-    end
-
-    # Gives the container its three addresses. It keeps them when it is stopped and started.
-    def connect(machine, addresses)
-      connected = machine.provider.driver.inspect_container(machine.id).dig("NetworkSettings", "Networks").keys
-
-      network_names(machine).zip(addresses).each do |network, address|
-        next if connected.include?(network)
-
-        exclusively { create_network(machine, network, address.sub(/\.\d+\z/, "")) }
-        call(machine, "network", "connect", "--ip", address, network, machine.id)
-      end
-    end
-
-    # An internal network leaves the default route, and with it the published ports, on the engine's own network.
-    def create_network(machine, network, block)
-      return if machine.provider.driver.list_network_names.include?(network)
-
-      call(machine, "network", "create", "--internal", "--subnet", "#{block}.0/24", "--gateway", "#{block}.1", network)
-    rescue VagrantPlugins::DockerProvider::Errors::ExecuteError => e
-      raise Error, "The network #{block}.0/24 could not be made:\n#{reason(e)}\n" \
-                   "If the machines of another clone use these addresses, destroy them. Otherwise copy " \
-                   "deploy/topologies/vagrant.yaml to my.yaml, change `networks` there, and set REHOME_TOPOLOGY=my.yaml.\n" \
-                   "next:  vagrant destroy -f, then vagrant up --provider docker"
-    end
-
-    def remove_networks(machine)
-      return unless Dir.glob("*/docker/id", base: machine.data_dir.parent.parent).empty?
-
-      (network_names(machine) & machine.provider.driver.list_network_names).each { |name| call(machine, "network", "rm", name) }
-    end
-
     # Vagrant handles the machines in parallel threads.
     LOCK = Mutex.new
-    def exclusively(&block) = LOCK.synchronize(&block)
 
     # If the build fails, the other machines do not repeat it.
     def ensure_image(machine, image, network)
-      exclusively do
+      LOCK.synchronize do
         raise Error, "There is no image for this machine, because its build failed." if @build_failed
 
         @build_failed = true
@@ -178,16 +141,36 @@ module Rehome
       end
     end
 
+    def config_of(machine) = machine.config.vm.provisioners.find { |provisioner| provisioner.type == :rehome }.config
+
+    def networks_of(machine)
+      config = config_of(machine)
+      DockerNetworks.new(machine, config.plan.addresses(config.machine))
+    end
+
+    def prepare_new(machine)
+      networks_of(machine).provide
+
+      settings = config_of(machine).settings
+      machine.provider_config.env["VAGRANT_KEY"] = Vagrant.source_root.join("keys", "vagrant.pub").readlines.first.strip
+      ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]), Network.new(settings["REHOME_MIRROR"]))
+    end
+
     BeforeUp = Struct.new(:app, :_env) do
       def call(env)
         machine = env[:machine]
 
         # Ctrl-C can leave a container that does not exist yet in the state `preparing`.
-        if Docker.provides?(machine) && %i[not_created preparing].include?(machine.state.id)
-          settings = machine.config.vm.provisioners.find { |provisioner| provisioner.type == :rehome }.config.settings
-          machine.provider_config.env["VAGRANT_KEY"] = Vagrant.source_root.join("keys", "vagrant.pub").readlines.first.strip
-          Docker.ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]), Network.new(settings["REHOME_MIRROR"]))
-        end
+        Docker.prepare_new(machine) if Docker.provides?(machine) && %i[not_created preparing].include?(machine.state.id)
+
+        app.call(env)
+      end
+    end
+
+    BeforeStart = Struct.new(:app, :_env) do
+      def call(env)
+        machine = env[:machine]
+        Docker.networks_of(machine).reconnect if Docker.provides?(machine) && machine.state.id == :stopped
 
         app.call(env)
       end
@@ -196,7 +179,7 @@ module Rehome
     AfterDestroy = Struct.new(:app, :_env) do
       def call(env)
         app.call(env)
-        Docker.exclusively { Docker.remove_networks(env[:machine]) } if Docker.provides?(env[:machine])
+        Docker.networks_of(env[:machine]).remove if Docker.provides?(env[:machine])
       end
     end
   end

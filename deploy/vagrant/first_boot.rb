@@ -16,7 +16,7 @@ module Rehome
     end
 
     def finish
-      return Docker.connect(@machine, @addresses) if Docker.provides?(@machine)
+      return DockerNetworks.new(@machine, @addresses).connect if Docker.provides?(@machine)
 
       name = @machine.config.vm.hostname
       @machine.guest.capability(:change_host_name, name) if @shell.call("hostname").strip != name

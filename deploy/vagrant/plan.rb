@@ -4,6 +4,7 @@
 # last machine has the phones and runs the command. With `apart` every process has a machine, except the recorders: they watch
 # the cluster, so they stay with the command.
 
+require "etc"
 require "yaml"
 require_relative "topology_text"
 
@@ -17,6 +18,10 @@ module Rehome
     # The networks that VirtualBox allows.
     ALLOWED = (56..63).map { |n| "192.168.#{n}" }.freeze
 
+    # What a machine needs while it builds: for its system and its node, and for each compiler.
+    SYSTEM_MIB = 192
+    COMPILER_MIB = 80
+
     attr_reader :machines, :topology_file
 
     # rehome would refuse a wrong name too, but only after all machines are made.
@@ -24,6 +29,11 @@ module Rehome
       return if name.nil? || PROFILES.include?(name)
 
       raise ArgumentError, "REHOME_PROFILE=#{name} is no timer profile. Set it to one of #{PROFILES.join(", ")}, or unset it."
+    end
+
+    # How many compilers a machine of so many MiB runs at once: one for each core of the host, as far as its memory allows.
+    def self.compilers(memory)
+      ((memory - SYSTEM_MIB) / COMPILER_MIB).clamp(1, Etc.nprocessors)
     end
 
     def initialize(topology_file, apart: false)
@@ -42,14 +52,16 @@ module Rehome
       made.uniq - machines.map(&:name)
     end
 
-    # A stray with the name of a process has that process's state and address, which the plan gives to another machine.
-    def check_made(made)
-      clashing = strays(made) & processes.map { |process| process["name"] }
+    # Refuses a plan that would take a process's state or address from the machine that has it. `kept` is the plan that the machines
+    # of `made` were made with, or nil. Without it, only a stray with the name of a process shows that.
+    def check_made(made, kept)
+      clashing = (strays(made) & places.keys) | (kept ? kept.changed_by(self) & made : [])
       return if clashing.empty?
 
       raise ArgumentError, "These machines were made with other settings, or by an earlier release: #{clashing.sort.join(", ")}. " \
-                           "Their processes belong on other machines now.\n" \
-                           "next:  vagrant destroy -f, then vagrant up. To keep their data, use the settings and the release that made them."
+                           "Their processes would get other machines or networks now.\n" \
+                           "To keep their data, use the REHOME_TOPOLOGY, REHOME_MACHINES and release that made them. Otherwise:\n" \
+                           "next:  vagrant destroy -f, then vagrant up"
     end
 
     # The machine that runs the command and keeps the recordings.
@@ -100,6 +112,19 @@ module Rehome
             UserKnownHostsFile /dev/null
             LogLevel ERROR
       SSH
+    end
+
+    protected
+
+    # The name and the addresses of the machine of each process.
+    def places
+      machines.flat_map { |machine| machine.processes.map { |process| [process["name"], [machine.name, addresses(machine)]] } }.to_h
+    end
+
+    # The machines with a process that has another place in the other plan.
+    def changed_by(other)
+      theirs = other.places
+      places.select { |process, place| theirs.fetch(process, place) != place }.values.map(&:first)
     end
 
     private

@@ -3,9 +3,10 @@
 #   install   keys, names, packages; where there are no packages, the first machine that needs them builds them
 #   start     at each `up`, `reload`, `resume` and `provision`: sets the addresses, and starts the cluster once all machines are ready
 #
-# Both may be interrupted anywhere, and the next `vagrant up` finishes them. Their state is in .vagrant/rehome, which is
-# removed with the last machine.
+# Both may be interrupted anywhere, and the next `vagrant up` finishes them. It asks each machine what that has, because a
+# machine may have been replaced or restored, and .vagrant/rehome may be gone.
 
+require "digest"
 require "fileutils"
 require "shellwords"
 require "stringio"
@@ -18,10 +19,12 @@ require_relative "error"
 require_relative "first_boot"
 require_relative "kit"
 require_relative "network"
+require_relative "packages"
 require_relative "ports"
 require_relative "providers"
 require_relative "remedies"
 require_relative "reports"
+require_relative "settings"
 require_relative "tunnel"
 
 module Rehome
@@ -32,7 +35,6 @@ module Rehome
   class Provisioner < Vagrant.plugin("2", :provisioner)
     SCRIPTS = File.join(__dir__, "machine")
     ROOT = File.expand_path("../..", __dir__)
-    PACKAGES = File.join(ROOT, "build", "packages")
     ARCHIVE = File.join(ROOT, "deploy", "provision", "archive.bash")
 
     # This folder is in the machine's memory, so the password of a proxy never reaches its disk.
@@ -53,22 +55,13 @@ module Rehome
     # Vagrant counts a step as done once it has begun, so `start` repeats an installation that failed.
     def provision
       prepare unless Crew.booted?(config.machine.name)
-      FileUtils.mkdir_p(File.dirname(installed))
-      install if config.step == "install" || !File.exist?(installed)
+      install if config.step == "install" || !installed?
       start if config.step == "start"
     end
 
-    def cleanup
-      bequeath_networks
-      FileUtils.rm_rf(memory("made", @machine.name.to_s))
-      FileUtils.rm_rf(memory) if Dir.glob(File.join(memory("made"), "*")).empty?
-    end
-
-    private
-
     # vagrant-libvirt removes a network with the machine that created it, unless it is still in use. So pass that duty on to a
     # remaining machine.
-    def bequeath_networks
+    def cleanup
       mine = @machine.data_dir.join("created_networks")
       machines = @machine.data_dir.parent.parent
       heir = Dir.glob("*/*/id", base: machines).find { |id| id[%r{[^/]+}] != @machine.name.to_s }
@@ -77,18 +70,33 @@ module Rehome
       mine.delete
     end
 
+    private
+
     def memory(*names)
       File.join(@machine.env.local_data_path.to_s, "rehome", *names)
     end
 
-    def installed
-      memory("made", @machine.name.to_s, "installed")
+    # Whether an installation has finished on the machine, and gave it the key that the other machines get.
+    def installed?
+      hear("test -e .rehome || sha256sum .ssh/rehome 2>/dev/null || true").include?(Digest::SHA256.hexdigest(keys["key"]))
     end
 
     def prepare
       await_earlier_command(@machine)
+      recover_topology if config.settings.topology_lost?
       FirstBoot.new(@machine, config.plan.addresses(config.machine)) { |command| hear(command) }.finish
       Crew.booted(config.machine.name)
+    end
+
+    # Vagrant has planned this command with the delivered topology, so it must end if the machine has another.
+    def recover_topology
+      text = hear("cat /srv/rehome/topology.yaml 2>/dev/null || true").b
+      return if text.empty?
+
+      config.settings.keep_topology(text)
+      return if text == config.plan.texts(config.machine)["topology.yaml"]
+
+      raise Error, "The stored topology was lost, and has been restored from #{@machine.name}.\nnext:  vagrant reload"
     end
 
     # What an interrupted command has begun goes on: a boot, or a script. Each script holds a lock on the user's home folder.
@@ -99,9 +107,9 @@ module Rehome
       run("flock -n ~ true || { echo 'Waiting for the end of a step that an earlier command has begun.' && flock ~ true; }", there)
     end
 
+    # The folder .rehome marks an installation that has begun.
     def install
-      FileUtils.rm_f(installed)
-      release, architecture = hear(". /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
+      release, architecture = hear("mkdir -p .rehome && . /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
       files = config.plan.texts(config.machine)
       files["provider"] = "#{@machine.provider_name}\n"
       files["sources"] = "#{sources_digest}\n"
@@ -111,7 +119,6 @@ module Rehome
 
       # Vagrant takes a broken connection for a success. The script removes its folder when it has finished.
       hear("test ! -e .rehome")
-      FileUtils.touch(installed)
     end
 
     def start
@@ -150,42 +157,34 @@ module Rehome
       paths.to_h { |path| [File.basename(path), File.binread(path)] }
     end
 
-    # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them. The secret key
-    # is written last, because it marks all the files as made.
+    # One ssh key pair for the cluster, with which the machines log in to each other, and the host to them. The files that
+    # deploy/vagrant/ssh-config and power read are written each time, because the clone may have moved.
     def keys
       locked("keys") do
-        next if File.size?(memory("key"))
-
-        _, secret, open = Vagrant::Util::Keypair.create
-        File.open(memory("key.pub"), "wb") { |file| file.write("#{open.strip}\n") }
+        create_keys unless File.size?(memory("key")) && File.size?(memory("key.pub"))
+        File.chmod(0o600, memory("key"))
         File.write(memory("ssh"), config.plan.ssh(%("#{memory("key")}")))
         File.write(memory("names"), config.plan.texts(config.machine)["machines"])
-        File.open(memory("key"), "wb", 0o600) { |file| file.write(secret) }
+
+        %w[key key.pub].to_h { |name| [name, File.binread(memory(name))] }
       end
-      %w[key key.pub].to_h { |name| [name, File.binread(memory(name))] }
     end
 
-    # The newest packages for this release and architecture. They are built first if they are missing or out of date.
+    # The secret key is written last, so that an interruption leaves no two keys that do not match.
+    def create_keys
+      _, secret, open = Vagrant::Util::Keypair.create
+      FileUtils.rm_f(memory("key"))
+      File.binwrite(memory("key.pub"), "#{open.strip}\n")
+      File.binwrite(memory("key"), secret, perm: 0o600)
+    end
+
+    # The packages for this release and architecture. They are built first if they are missing, damaged or out of date.
     def packages(release, architecture)
       locked("packages", "Waiting for the packages, which #{config.plan.machines.first.name} builds if necessary.") do
-        built = latest(release, architecture)
-        built = build_once(release, architecture) unless built && fresh?(built)
-        say("Installing your own packages, #{built}. An edit gets into them with deploy/package.") unless built.include?("~tree")
-        ["rehome-node_#{built}.deb", "rehome_#{built}.deb"].to_h { |name| [name, File.binread(File.join(PACKAGES, name))] }
+        built = Packages.choose(release, architecture, sources_digest) || build_once(release, architecture)
+        say("Installing your own packages, #{built}. An edit gets into them with deploy/package.") if Packages.own?(built)
+        Packages.files(built).to_h { |path| [File.basename(path), File.binread(path)] }
       end
-    end
-
-    def latest(release, architecture)
-      FileUtils.mkdir_p(PACKAGES)
-      lists = Dir.glob("rehome_*_#{architecture}.changes", base: PACKAGES).select do |name|
-        File.read(File.join(PACKAGES, name))[/^Distribution: (\w+)/, 1] == release
-      end
-      lists.max_by { |name| File.mtime(File.join(PACKAGES, name)) }&.slice(/\Arehome_(.*)\.changes\z/, 1)
-    end
-
-    # Packages that a machine built must match the current sources. Those that the user built have no digest, and are always used.
-    def fresh?(built)
-      [nil, sources_digest].include?(built[/~tree(\h+)/, 1])
     end
 
     def sources
@@ -202,8 +201,11 @@ module Rehome
 
       Provisioner.build_failed = true
       build(builder, release)
+      built = Packages.choose(release, architecture, sources_digest)
+      raise Error, "The packages did not arrive whole in #{Packages::FOLDER}.\nnext:  vagrant up" unless built
+
       Provisioner.build_failed = false
-      latest(release, architecture)
+      built
     end
 
     # The first machine builds, because it has the memory for it. If that machine is off, this one does.
@@ -221,21 +223,26 @@ module Rehome
       first
     end
 
-    # The .changes file marks the packages as built (see `latest`), so it is fetched last.
+    # The .changes file marks the packages as built, so it is fetched last.
     def build(there, release)
       say("There are no packages of these sources for Debian #{release}: #{there.name} builds them. That takes some minutes.")
       deliver(sources, ".rehome-sources", there)
-      run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest}", there)
 
+      # A container sees all cores of the host, however little memory it has.
+      limit = Plan.compilers(config.settings.memory(config.machine)) if config.settings["REHOME_MEMORY"]
+      run_with_network(".rehome-sources/deploy/vagrant/machine/build #{sources_digest} #{limit}".strip, there)
+
+      FileUtils.mkdir_p(Packages::FOLDER)
       names = hear("ls .rehome-sources/build/packages", there).split
       (names.grep(/\Arehome(-node)?_.*\.deb\z/) + names.grep(/\Arehome_.*\.changes\z/)).each do |name|
-        there.communicate.download(".rehome-sources/build/packages/#{name}", File.join(PACKAGES, name))
+        there.communicate.download(".rehome-sources/build/packages/#{name}", File.join(Packages::FOLDER, name))
       end
       hear("rm -rf .rehome-sources", there)
     end
 
     # A provider may create machines in parallel. `waiting` is said if another has the lock.
     def locked(what, waiting = nil)
+      FileUtils.mkdir_p(memory)
       File.open(memory("#{what}.lock"), File::RDWR | File::CREAT) do |file|
         say(waiting) if waiting && !file.flock(File::LOCK_EX | File::LOCK_NB)
         file.flock(File::LOCK_EX)
@@ -243,7 +250,8 @@ module Rehome
       end
     end
 
-    # Unpack the files into a new folder on the machine, which only its owner can read.
+    # Unpack the files into a new folder on the machine, which only its owner can read. They get the machine's time, because
+    # its clock is behind after the host has slept, and ninja cannot build files of the future.
     def deliver(files, folder, there = @machine)
       Tempfile.create("rehome") do |archive|
         archive.binmode
@@ -251,7 +259,7 @@ module Rehome
         archive.close
         hear("rm -rf #{folder} && umask 077 && mkdir #{folder}", there)
         there.communicate.upload(archive.path, "#{folder}/kit.tar")
-        hear("cd #{folder} && tar -xf kit.tar && rm kit.tar", there)
+        hear("cd #{folder} && tar -xmf kit.tar && rm kit.tar", there)
       end
     end
 
@@ -289,11 +297,6 @@ module Rehome
     end
   end
 
-  # The remedies are about firmware and hypervisors, which is wrong advice for a container.
-  class MachineRemedies < Remedies
-    def call(env) = Docker.provides?(env[:machine]) ? @app.call(env) : super
-  end
-
   # Hooks apply to all machines of a command, and `vagrant destroy ID` may name one of another project. This skips a step for those.
   class OwnMachines
     def initialize(app, env, step)
@@ -314,13 +317,15 @@ module Rehome
 
     def self.step(action, step) = action_hook(:rehome, action) { |hook| hook.prepend(OwnMachines, step) }
 
-    %i[machine_action_up machine_action_halt machine_action_reload].each { |action| step(action, MachineRemedies) }
+    %i[machine_action_up machine_action_halt machine_action_reload].each { |action| step(action, Remedies) }
+    %i[machine_action_up machine_action_reload].each { |action| step(action, Docker::BeforeStart) }
     step(:machine_action_up, Docker::BeforeUp)
     step(:machine_action_up, ArmMemory)
     Clones::ACTIONS.each { |action| step(action, Clones) }
     step(:machine_action_up, Providers::BeforeUp)
     %i[machine_action_up machine_action_resume].each { |action| step(action, Ports::BeforeResume) }
     step(:machine_action_destroy, Docker::AfterDestroy)
+    step(:machine_action_destroy, Settings::AfterDestroy)
     step(:machine_action_ssh_run, Reports::AfterCommand)
     step(:machine_action_destroy, Reports::BeforeDestroy)
   end

@@ -3,8 +3,8 @@
 module Rehome
   class Remedies
     VERSIONS = "VirtualBox 7.1 needs Vagrant 2.4.2 or later, and 7.2 needs Vagrant 2.4.9 or later.".freeze
-    OTHER_NETWORKS = "Copy deploy/topologies/vagrant.yaml to my.yaml, give `networks` there two others, such as 192.168.60.0/24 and " \
-                     "192.168.61.0/24, and set REHOME_TOPOLOGY=my.yaml. Then `vagrant destroy -f` and `vagrant up`.".freeze
+    OTHER_NETWORKS = "Only new machines can take other networks: copy deploy/topologies/vagrant.yaml to my.yaml, give `networks` there " \
+                     "two others, such as 192.168.60.0/24 and 192.168.61.0/24, set REHOME_TOPOLOGY=my.yaml, and destroy any machines.".freeze
 
     # The first row that matches is used. NAME stands for the machine.
     ROWS = {
@@ -60,12 +60,23 @@ module Rehome
         "`vagrant destroy -f`, `vagrant box remove rehome-debian-13-amd64`, unset REHOME_BOX, then `vagrant up`.",
       /vmnet_start_interface returned/ =>
         "macOS refused a host-only network. It may be outside 192.168.56.0 to 192.168.63.0, or something else may use these " \
-        "addresses. #{OTHER_NETWORKS}",
+        "addresses: stop that, then `vagrant up`. #{OTHER_NETWORKS}",
+      /Failed to create the host-only adapter/ =>
+        "VirtualBox could not add a host-only adapter. On Windows that needs an administrator: answer Yes when Windows asks, once for " \
+        "each of the three networks. If it does not ask, have an administrator run `vagrant up`, or use `vagrant up --provider docker`.",
       /host-only|VBoxNetAdp|allowed range|network .*(in use|overlap|not unique)|address .*(in use|collides)|same subnet/i =>
-        "Its network cannot be made, perhaps because something else uses these addresses. #{OTHER_NETWORKS}",
+        "Its network cannot be made, perhaps because something else uses these addresses, such as a VPN: stop that, then " \
+        "`vagrant up`. #{OTHER_NETWORKS}",
       /VERR_NO_(LOW_)?MEMORY|NS_ERROR_OUT_OF_MEMORY|cannot (allocate|set up guest) memory|out of memory|not enough memory/i =>
         "There is not enough free memory. Close what you do not need, or take less in all: REHOME_MEMORY=448.",
-      /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|inaccessible|no (storage vol|domain) with/i =>
+      /entered an invalid state/ =>
+        "NAME stopped while it was booting. Its disk is kept: `vagrant halt --force NAME`, then `vagrant up`. If it stops again, the " \
+        "provider's log says why (VirtualBox: Machine, Show Log; libvirt: /var/log/libvirt/qemu). Typical causes are a full disk, too " \
+        "little free memory, and Hyper-V on Windows; `--provider docker` needs no hypervisor.",
+      /inaccessible/ =>
+        "VirtualBox cannot read the files of NAME. If its folder was moved, or is on a disk that is not connected, bring it back; then " \
+        "`vagrant up`. If it is gone for good, remove the machine in VirtualBox, and `vagrant up` makes it anew.",
+      /already exists|already taken|VERR_ALREADY_EXISTS|is already (in use|registered)|no (storage vol|domain) with/i =>
         "Another machine has this name. If it belongs to another clone whose folder is named like this one, rename this folder. " \
         "If it was left half-made: `vagrant destroy -f NAME`, then `vagrant up`. If it is still there, remove it " \
         "in VirtualBox, or with `virsh undefine`.",
@@ -76,10 +87,23 @@ module Rehome
         "use `vagrant up --provider docker`.",
       /No space left|disk.*full|VERR_DISK_FULL/i =>
         "The disk is full: the machines take 2 GB each.",
+      %r{boxes[/\\]rehome-debian-13} =>
+        "A file of the box may be missing or damaged. Existing machines do not need it: " \
+        "`vagrant box remove --force rehome-debian-13-amd64` (on ARM: -arm64), then `vagrant up`.",
     }.freeze
 
-    # Vagrant rejects a provider before it runs any action on a machine, so the only hook is the unloading of its environment,
-    # while the exception propagates.
+    # Advice about firmware and hypervisors would be wrong for a container.
+    CONTAINER_ROWS = {
+      /port is already allocated|bind: address already in use/ =>
+        "Another program has taken a port of NAME while that was off, and a container cannot change its ports. Stop that program, " \
+        "then `vagrant up`.",
+    }.freeze
+
+    NO_SUSPEND = "Containers cannot be suspended, saved or restored. `vagrant halt` and `vagrant up` keep their state, and " \
+                 "`rehome kill NAME --how hang` freezes a process.".freeze
+
+    # Vagrant rejects a provider, or a command that the provider lacks, before it runs any action on a machine. So the only hook is the
+    # unloading of its environment, while the exception propagates.
     class ForProviders
       def initialize(app, _env)
         @app = app
@@ -90,14 +114,25 @@ module Rehome
         if error.is_a?(Vagrant::Errors::ProviderNotUsable) || error.is_a?(Vagrant::Errors::NoDefaultProvider)
           remedy = Remedies.for(error.message)
           env[:ui].error(remedy) if remedy
+        elsif lacks_suspend?(error)
+          env[:ui].error(NO_SUSPEND)
         end
 
         @app.call(env)
       end
+
+      private
+
+      def lacks_suspend?(error)
+        case error.class.name
+        when /::(Suspend|Snapshot)NotSupported\z/ then true
+        when /::UnimplementedProviderAction\z/ then error.extra_data[:action].match?(/resume|snapshot/)
+        end
+      end
     end
 
-    def self.for(message)
-      ROWS.find { |pattern, _| pattern.match?(message) }&.last
+    def self.for(message, provider = nil)
+      (provider == :docker ? CONTAINER_ROWS : ROWS).find { |pattern, _| pattern.match?(message) }&.last
     end
 
     def initialize(app, _env)
@@ -107,7 +142,7 @@ module Rehome
     def call(env)
       @app.call(env)
     rescue StandardError => e
-      remedy = self.class.for(e.message)
+      remedy = self.class.for(e.message, env[:machine].provider_name)
       env[:ui].error(remedy.gsub("NAME", env[:machine].name.to_s)) if remedy
       raise
     end

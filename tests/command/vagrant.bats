@@ -237,33 +237,33 @@ kit_digest() {
 }
 
 # bats test_tags=no-program
-@test "a machine gets the latest packages built for its release, and changed sources are rebuilt" {
+@test "a machine gets whole packages of its release: of these sources, or the user's own if they were built last" {
     command -v ruby >/dev/null || skip "ruby is not installed"
-    local tree="$BATS_TEST_TMPDIR/tree" place
-    mkdir -p "$tree/build/packages"
-    cp -r Vagrantfile deploy "$tree/"
-    place="$tree/build/packages"
+    local place="$BATS_TEST_TMPDIR/build/packages"
+    mkdir -p "$place"
+    cp -r deploy "$BATS_TEST_TMPDIR/"
     built() { # built VERSION RELEASE AGE
-        printf 'Distribution: %s\n' "$2" >"$place/rehome_$1_amd64.changes"
+        echo "$1" | tee "$place/rehome_$1_amd64.deb" >"$place/rehome-node_$1_amd64.deb"
+        printf 'Distribution: %s\nChecksums-Sha256:\n %s 4 %s\n' "$2" "$(sha256sum <<<"$1" | cut -c 1-64)" "rehome_$1_amd64.deb" \
+            >"$place/rehome_$1_amd64.changes"
         touch -d "$3 hours ago" "$place/rehome_$1_amd64.changes"
     }
-    latest() {
-        VAGRANTFILE="$tree/Vagrantfile" ruby -e '
-            ARGV.replace(["/dev/null", "plan"]); $stdout = File.open(File::NULL, "w"); load "tests/machines/vagrant/pretend.rb"; $stdout = STDOUT
-            puts Rehome::Provisioner.new(nil, nil).instance_eval { built = latest("bookworm", "amd64"); [built, fresh?(built)].join(" ") }'
-    }
-    built 1.0 bookworm 3
-    built 1.1 bookworm 2
-    built 1.2 trixie 1
-    run latest
-    echo "$output"
-    [ "$output" = "1.1_amd64 true" ]
-    built "1.1~tree$(cd "$tree" && ruby -r ./deploy/vagrant/kit -e 'puts Rehome::Kit.digest(Rehome::Kit.sources("."))')" bookworm 0
-    run latest
-    [[ "$output" == *"~tree"*" true" ]]
-    echo >>"$tree/deploy/package"
-    run latest
-    [[ "$output" == *"~tree"*" false" ]]
+    chosen() { ruby -r "$BATS_TEST_TMPDIR/deploy/vagrant/packages" -e 'puts Rehome::Packages.choose("bookworm", "amd64", ARGV[0])' "$1"; }
+
+    built 1.0 bookworm 5
+    built 1.1 bookworm 4
+    built 1.2 trixie 3
+    [ "$(chosen aa)" = 1.1_amd64 ]
+
+    # The host's clock was set back, or the user has gone back to earlier sources.
+    built 1.1~treeaa bookworm 2
+    built 1.1~treebb bookworm 1
+    [ "$(chosen aa)" = 1.1~treeaa_amd64 ]
+    [ -z "$(chosen cc)" ]
+
+    : >"$place/rehome_1.1~treeaa_amd64.deb"
+    rm "$place/rehome-node_1.1~treebb_amd64.deb"
+    [ -z "$(chosen aa)$(chosen bb)" ]
 }
 
 # No machines exist: a fake ssh logs the remote commands, and fails those listed in the file `fails`, and the one whose number is in
@@ -276,7 +276,9 @@ for word; do name=$command command=$word; done
 echo "$command" >>"$ASKED.all"
 ! grep -qsx "$(wc -l <"$ASKED.all")" "$ASKED.interrupt" || exit 255
 case "$command" in
-    *os-release*) echo bookworm amd64 ;;
+    *os-release*) rm -f "$ASKED.key.$name" && echo bookworm amd64 ;;
+    *"sha256sum .ssh/rehome"*) cat "$ASKED.key.$name" 2>/dev/null ;;
+    "cat /srv/rehome/topology.yaml"*) cat "$ASKED.topology" 2>/dev/null ;;
     hostname) cat "$ASKED.hostname" 2>/dev/null || echo "$name" ;;
     "ip "*) cat "$ASKED.addresses" 2>/dev/null || bash -c 'printf "inet %s/24\n" 192.168.{56,57,58}.20{0..4}'; rm -f "$ASKED.addresses" ;;
     "ls .rehome-sources/"*) printf '%s\n' rehome-node_1.0_amd64.deb rehome_1.0_amd64.changes rehome_1.0_amd64.deb ;;
@@ -285,7 +287,8 @@ case "$command" in
     "cat >"*) cat >/dev/null ;;
     *) echo "$command" >>"$ASKED" ;;
 esac
-! echo "$command" | grep -qxf "$ASKED.fails" 2>/dev/null
+! echo "$command" | grep -qxf "$ASKED.fails" 2>/dev/null || exit
+[ "$command" != "test ! -e .rehome" ] || sha256sum "$VAGRANT_DOTFILE_PATH/rehome/key" >"$ASKED.key.$name"
 END
     chmod +x "$BATS_TEST_TMPDIR/bin/ssh"
     ASKED="$BATS_TEST_TMPDIR/asked" PATH="$BATS_TEST_TMPDIR/bin:$PATH" VAGRANTFILE="$tree/Vagrantfile" \
@@ -349,6 +352,73 @@ tree_with_packages() {
     echo "$output"
     [ "$output" = "    pub: destroyed, and networks net2 net1" ]
     [ ! -e "$VAGRANT_DOTFILE_PATH/rehome" ]
+}
+
+# bats test_tags=no-program
+@test "vagrant up installs a machine that was replaced behind its back, and all of them if the key is lost" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    installed() { grep -cx .rehome/provision "$asked"; }
+    asked_by up pub sub1
+
+    rm "$asked.key.sub1" "$VAGRANT_DOTFILE_PATH"/rehome/{ssh,names}
+    asked_by up pub sub1
+    [ "$(installed)" = 3 ]
+    [[ -s "$VAGRANT_DOTFILE_PATH/rehome/ssh" && -s "$VAGRANT_DOTFILE_PATH/rehome/names" ]]
+
+    rm "$VAGRANT_DOTFILE_PATH/rehome/key.pub"
+    asked_by up pub sub1
+    [ "$(installed)" = 5 ]
+}
+
+# bats test_tags=no-program
+@test "a lost topology is fetched from a machine, before anything is installed" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    sed 's/^name: .*/name: mine/' deploy/topologies/vagrant.yaml >"$asked.topology"
+    REHOME_TOPOLOGY=$asked.topology asked_by up sub1
+    rm -r "$VAGRANT_DOTFILE_PATH/rehome" "$asked"
+
+    run -1 asked_by up sub1
+    [[ "$output" == *"restored from sub1"* ]]
+    run -1 grep provision "$asked"
+    asked_by up sub1
+    cmp "$asked.topology" "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml"
+}
+
+# bats test_tags=no-program
+@test "the ssh configuration names the key where it is now" {
+    pretend vagrant
+    mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
+    printf 'Host icma\n    IdentityFile "/an old/folder/key"\n' >"$VAGRANT_DOTFILE_PATH/rehome/ssh"
+
+    PATH="$BATS_TEST_TMPDIR/bin:$PATH" run -0 deploy/vagrant/ssh-config
+    [ "${lines[-1]}" = "    IdentityFile \"$VAGRANT_DOTFILE_PATH/rehome/key\"" ]
+}
+
+# bats test_tags=no-program
+@test "delivered files have the machine's time, whatever the host's clock says" {
+    vagrant_is_there
+    touch -d '10 minutes' "$BATS_TEST_TMPDIR/soon"
+    ruby -W0 -r vagrant -r ./deploy/vagrant/provisioner -e '
+        Time.singleton_class.prepend(Module.new { def now(...) = super + 3600 })
+        Dir.chdir(ARGV[0])
+        shell = Object.new
+        def shell.execute(command) = system(command, exception: true)
+        def shell.upload(from, to) = FileUtils.cp(from, to)
+        machine = Struct.new(:communicate).new(shell)
+        Rehome::Provisioner.new(machine, nil).send(:deliver, { "a.c" => "" }, "sources")' "$BATS_TEST_TMPDIR"
+
+    [[ -e "$BATS_TEST_TMPDIR/sources/a.c" && "$BATS_TEST_TMPDIR/sources/a.c" -ot "$BATS_TEST_TMPDIR/soon" ]]
+}
+
+# bats test_tags=no-program
+@test "the machine that builds gets the host's cores, as far as its memory allows" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    compilers() { ruby -r ./deploy/vagrant/plan -e 'def Etc.nprocessors = ARGV[0].to_i; p Rehome::Plan.compilers(ARGV[1].to_i)' "$@"; }
+    [ "$(compilers 16 512) $(compilers 2 512) $(compilers 16 2048) $(compilers 16 200)" = "4 2 16 1" ]
 }
 
 # bats test_tags=no-program,long
@@ -458,6 +528,10 @@ tree_with_packages() {
     [[ "$(remedy "The checksum of the downloaded box did not match the expected")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "No usable default provider could be found for your system.")" == *"Vagrant 2.4.9"* ]]
     [[ "$(remedy "VirtualBox is complaining that the kernel module is not loaded.")" == *"Secure Boot"* ]]
+    [[ "$(remedy "VBoxManage: error: Failed to create the host-only adapter")" == *administrator* ]]
+    [[ "$(remedy "The guest machine entered an invalid state while waiting for it")" == *"disk is kept"*"Show Log"* ]]
+    [[ "$(remedy "Your VM has become \"inaccessible.\"")" == *"bring it back"* ]]
+    [[ "$(remedy "No such file - /home/a/.vagrant.d/boxes/rehome-debian-13-amd64/13.1/libvirt/disk.qcow2")" == *"box remove"* ]]
     [ -z "$(remedy "The box for the machines was not made: No space left on device - /srv/kvm/rehome.")" ]
     [ -z "$(remedy $'The SSH command failed.\nnot yet ready\npackages: apt is in use: the network is in use\nnext:  wait')" ]
     [ -z "$(remedy "something that nobody foresaw")" ]

@@ -8,6 +8,45 @@ load undo
 teardown() {
     stop_networkd
     [ -z "${space:-}" ] || ip netns del "$space"
+    [ -z "${other:-}" ] || ip netns del "$other"
+}
+
+# Runs the script as a machine that is ready and is not the desk, which only sets its addresses.
+start() {
+    mkdir -p srv/rehome run/rehome bin
+    touch run/rehome/ready srv/rehome/{names,desk} hosts
+    echo pga >srv/rehome/machine
+    echo 192.168.56.21/24 192.168.56.4 >srv/rehome/addresses
+    ln -sf /bin/false srv/rehome/outdated
+    ln -sf /usr/bin/env bin/sudo
+    PATH=$PWD/bin:$PATH nsenter --net="/run/netns/$space" unshare --mount sh -ec \
+        'mount --bind hosts /etc/hosts; mount --bind srv /srv; mount --bind run /run; sh' <"$BATS_TEST_DIRNAME/../../deploy/vagrant/machine/start"
+}
+
+# bats test_tags=no-program
+@test "an address that a machine of another lab has is named, and is taken once that machine has gone" {
+    unshare --net --mount true 2>/dev/null || skip "namespaces are for root"
+    cd "$BATS_TEST_TMPDIR"
+    space=rhv$$ other=rho$$
+    ip netns add "$space"
+    ip netns add "$other"
+    ip -n "$space" link add eth1 up type veth peer name eth1 address 02:00:00:00:00:07 netns "$other"
+    ip -n "$space" addr add 192.168.56.4/24 dev eth1
+    ip -n "$other" addr add 192.168.56.21/24 dev eth1
+    ip -n "$other" link set eth1 up
+
+    run -1 start
+    [[ "$output" == "pga needs the address 192.168.56.21, but another machine has it"*02:00:00:00:00:07*"next:  halt that machine"* ]]
+    run -1 has_address "$space" 192.168.56.21
+
+    ip -n "$other" addr flush dev eth1
+    start
+    has_address "$space" 192.168.56.21
+
+    # The other lab starts later than ours.
+    ip -n "$other" addr add 192.168.56.21/24 dev eth1
+    run -1 start
+    [[ "$output" == *"another machine has it"* ]]
 }
 
 # bats test_tags=no-program
@@ -25,15 +64,7 @@ teardown() {
     start_networkd "$space" "$PWD/run"
     eventually 30 is_configured
 
-    # A machine that is ready and is not the desk only sets its addresses.
-    mkdir -p srv/rehome run/rehome bin
-    touch run/rehome/ready srv/rehome/{names,desk} hosts
-    echo pga >srv/rehome/machine
-    echo 192.168.56.21/24 192.168.56.4 >srv/rehome/addresses
-    ln -s /bin/false srv/rehome/outdated
-    ln -s /usr/bin/env bin/sudo
-    PATH=$PWD/bin:$PATH nsenter --net="/run/netns/$space" unshare --mount sh -ec \
-        'mount --bind hosts /etc/hosts; mount --bind srv /srv; mount --bind run /run; sh' <"$BATS_TEST_DIRNAME/../../deploy/vagrant/machine/start"
+    start
     has_address "$space" 192.168.56.21
 
     stop_networkd

@@ -188,7 +188,7 @@ start_on() {
 
 @test "topology prints the kept file only while a machine exists" {
     mkdir -p "$VAGRANT_DOTFILE_PATH/rehome"
-    touch "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml"
+    cp deploy/topologies/vagrant.yaml "$VAGRANT_DOTFILE_PATH/rehome/topology.yaml"
     run -0 deploy/vagrant/topology
     [ -z "$output" ]
 

@@ -13,7 +13,7 @@ make_anew() {
     local name net
     hosts_stop "$@"
     for name; do
-        rm -rf --one-file-system "${hosts_folder:?}/$name" "$work/dot/machines/$name" "$work/dot/rehome/made/$name"
+        rm -rf --one-file-system "${hosts_folder:?}/$name" "$work/dot/machines/$name"
 
         # A namespace keeps its interfaces until its last socket has timed out.
         for net in visible private third; do ip -n "$hosts_id-switch" link del "$net${number[$name]}" 2>/dev/null; done

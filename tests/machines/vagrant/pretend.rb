@@ -130,7 +130,9 @@ module Pretend
         provisioner.provision
       end
     end
-    destroy(machine, first.dirname) if command == "destroy"
+    return unless command == "destroy"
+
+    Rehome::Settings::AfterDestroy.new(->(_) { destroy(machine, first.dirname) }).call({ machine: there })
   end
 
   # Imitates libvirt's provider, which also removes the networks listed in created_networks.
