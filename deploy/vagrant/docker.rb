@@ -156,6 +156,21 @@ module Rehome
       ensure_image(machine, Image.new(settings["REHOME_BASE_IMAGE"]), Network.new(settings["REHOME_MIRROR"]))
     end
 
+    def prepare_stopped(machine)
+      config_of(machine).recover_topology(machine) { read(machine, "/srv/rehome/topology.yaml") }
+      networks_of(machine).reconnect
+    end
+
+    # A file of a container, which need not run. It is empty if there is none.
+    def read(machine, path)
+      Dir.mktmpdir("rehome") do |folder|
+        call(machine, "cp", "#{machine.id}:#{path}", folder)
+        File.binread(File.join(folder, File.basename(path)))
+      end
+    rescue VagrantPlugins::DockerProvider::Errors::ExecuteError, Errno::ENOENT
+      ""
+    end
+
     BeforeUp = Struct.new(:app, :_env) do
       def call(env)
         machine = env[:machine]
@@ -170,7 +185,7 @@ module Rehome
     BeforeStart = Struct.new(:app, :_env) do
       def call(env)
         machine = env[:machine]
-        Docker.networks_of(machine).reconnect if Docker.provides?(machine) && machine.state.id == :stopped
+        Docker.prepare_stopped(machine) if Docker.provides?(machine) && machine.state.id == :stopped
 
         app.call(env)
       end

@@ -22,11 +22,12 @@ module Rehome
       @addresses = addresses
     end
 
-    # Finds or creates the networks, and returns their names. It fails if others use their addresses.
-    def provide
+    # Finds or creates the networks, and returns their names. It fails if others use their addresses. A network that is gone gets
+    # its name of `former` again.
+    def provide(former = [])
       LOCK.synchronize do
         known = subnets
-        blocks.map { |block| find(known, block) || create(block) }
+        blocks.map { |block| find(known, block) || create(block, former.find { |name| name.end_with?("-#{block}") }) }
       end
     end
 
@@ -41,8 +42,9 @@ module Rehome
     # For a stopped container. Docker refuses to start one whose network was removed, even if a new one has the same name.
     # The networks come first, because podman disconnects only from those that exist.
     def reconnect
-      provide
-      attached.grep(OURS).each { |network| docker("network", "disconnect", network, @machine.id) }
+      former = attached.grep(OURS)
+      provide(former)
+      former.each { |network| docker("network", "disconnect", network, @machine.id) }
       connect
     end
 
@@ -105,8 +107,8 @@ module Rehome
     end
 
     # An internal network leaves the default route, and with it the published ports, on the engine's own network.
-    def create(block)
-      name = "#{prefix}#{block}"
+    def create(block, former_name)
+      name = former_name || "#{prefix}#{block}"
       docker("network", "create", "--internal", "--subnet", "#{block}.0/24", "--gateway", "#{block}.1", name)
       name
     rescue VagrantPlugins::DockerProvider::Errors::ExecuteError => e

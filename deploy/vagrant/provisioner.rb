@@ -30,6 +30,19 @@ require_relative "tunnel"
 module Rehome
   class Config < Vagrant.plugin("2", :config)
     attr_accessor :plan, :machine, :settings, :step
+
+    # Stores the topology of the machine `there`, which the block reads, if the host has lost its copy. This command was planned with
+    # the delivered topology, so it must end if that is another. A virtual machine has then booted in the wrong networks.
+    def recover_topology(there)
+      text = settings.topology_lost? ? yield.b : ""
+      return if text.empty?
+
+      settings.keep_topology(text)
+      return if text == plan.texts(machine)["topology.yaml"]
+
+      raise Error, "The stored topology was lost, and has been restored from #{there.name}.\n" \
+                   "next:  vagrant #{Docker.provides?(there) ? "up" : "reload"}"
+    end
   end
 
   class Provisioner < Vagrant.plugin("2", :provisioner)
@@ -83,20 +96,9 @@ module Rehome
 
     def prepare
       await_earlier_command(@machine)
-      recover_topology if config.settings.topology_lost?
+      config.recover_topology(@machine) { hear("cat /srv/rehome/topology.yaml 2>/dev/null || true") }
       FirstBoot.new(@machine, config.plan.addresses(config.machine)) { |command| hear(command) }.finish
       Crew.booted(config.machine.name)
-    end
-
-    # Vagrant has planned this command with the delivered topology, so it must end if the machine has another.
-    def recover_topology
-      text = hear("cat /srv/rehome/topology.yaml 2>/dev/null || true").b
-      return if text.empty?
-
-      config.settings.keep_topology(text)
-      return if text == config.plan.texts(config.machine)["topology.yaml"]
-
-      raise Error, "The stored topology was lost, and has been restored from #{@machine.name}.\nnext:  vagrant reload"
     end
 
     # What an interrupted command has begun goes on: a boot, or a script. Each script holds a lock on the user's home folder.

@@ -62,6 +62,16 @@ starts() {
     run -1 grep networks .vagrant/rehome/topology.yaml
 }
 
+@test "a lost topology is fetched from a stopped container, before that is put into other networks" {
+    made pub
+    cp my.yaml "$ENGINE.topology.yaml"
+
+    run -1 vagrant up pub
+    [[ "$output" == *"restored from pub."*"next:  vagrant up" && -z "$(subnets)" ]]
+    starts pub
+    [ "$(subnets)" = "192.168.60.0/24 192.168.61.0/24 192.168.62.0/24" ]
+}
+
 @test "settings that would move the processes of existing machines are refused, and the stored ones stay" {
     kept
     made pub pga
@@ -83,13 +93,11 @@ starts() {
     starts pub
     [ "$(subnets)" = "$three" ]
 
-    # The new networks have other names the first time, and only other ids the second.
-    for _ in 1 2; do
-        engine '.networks = {}'
-        starts pub
-        [ "$(subnets)" = "$three" ]
-        [ "$(jq '.containers["id-of-pub"] | length' "$ENGINE")" = 3 ]
-    done
+    # The new networks have the old names, and other ids.
+    engine '.networks = {}'
+    starts pub
+    [ "$(subnets)" = "$three" ]
+    [ "$(jq '.containers["id-of-pub"] | length' "$ENGINE")" = 3 ]
 
     cd .. && mv moved again && cd again
     vagrant destroy -f pub

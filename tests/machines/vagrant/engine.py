@@ -3,11 +3,12 @@
 
 {"networks": {NAME: {"id": N, "subnet": RANGE}}, "containers": {ID: {NETWORK: ITS_ID}}}
 
-Nothing ever runs: a `start` or `run` that Docker would accept fails with "the stand-in stops here"."""
+Each container has the files $ENGINE.NAME. Nothing ever runs: a `start` or `run` that Docker would accept fails with "the stand-in stops here"."""
 import fcntl
 import json
 import os
 import random
+import shutil
 import sys
 
 
@@ -47,6 +48,8 @@ def command(networks, containers, verb, words):
     elif verb == "inspect":
         settings = {"Ports": {}, "Networks": {name: {} for name in containers[words[-1]]}}
         print(json.dumps([{"State": {"Running": False}, "HostConfig": {}, "Mounts": [], "NetworkSettings": settings}]))
+    elif verb == "cp":
+        shutil.copy(os.environ["ENGINE"] + "." + os.path.basename(words[0]), os.path.join(words[1], os.path.basename(words[0])))
     elif verb == "rm":
         del containers[words[-1]]
     elif verb in ("start", "run"):
