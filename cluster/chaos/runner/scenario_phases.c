@@ -3,6 +3,7 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/runner/scenario_timed.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/all_nodes.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
@@ -41,7 +42,7 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
         char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
         int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology)) +
                      duration_to_ms(p->state.overtime);
-        if (code == OUTCOME_TIMEOUT && step->step == SCENARIO_READ) {
+        if (code == OUTCOME_TIMEOUT && (step->step == SCENARIO_READ || ms == 0)) {
             snprintf(observed, sizeof observed, "%s", p->state.why);
         } else if (code == OUTCOME_TIMEOUT) {
             snprintf(observed, sizeof observed, "not within %g s: %s", (double)ms / 1000,
@@ -67,15 +68,26 @@ static void note_step(struct scenario_phases *p, const struct scenario_step *ste
 }
 
 /* Keep a step for the answer of an exercise (raft_steps.h). */
-static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us)
+static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us,
+                        int code)
 {
     char line[SCENARIO_STEPS_LINE_LEN];
     json_t *one = json_pack(
         "{s:s, s:I, s:o, s:I}", "phase", p->phase, "number", (json_int_t)p->number, "text",
         json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
 
+    const bool changes_members =
+        scenario_steps_effect(p->state.scenario, step) == SCENARIO_EFFECT_MEMBERS;
+    const bool is_idle = step->step == SCENARIO_TIME_OUT && p->state.mark == SCENARIO_STEP_WARN;
+    if (code != OUTCOME_DONE) {
+        json_object_set_new(one, "result", json_text_of(p->state.why));
+    } else if ((changes_members && p->state.mark == SCENARIO_STEP_OK) || is_idle) {
+        json_object_set_new(one, "result", json_text_of(p->state.detail));
+    }
+
     /* A leader that is to be removed hands over first. */
-    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE) {
+    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE ||
+        step->step == SCENARIO_RECOVER) {
         json_object_set_new(one, "hands_over_us", json_integer(max(p->state.pace.led_us, at_us)));
     }
     json_array_append_new(p->played, one);
@@ -105,16 +117,41 @@ static int run_step(struct scenario_phases *p, const struct scenario_step *step)
     outcome_capture(NULL, 0);
     scenario_step_wait_end(&p->state);
 
-    if (p->state.pace.is_on) {
-        note_played(p, step, at_us);
-    }
     if (code != OUTCOME_DONE && p->state.why[0] == '\0') {
         snprintf(p->state.why, sizeof p->state.why, "%s", error);
     }
-    return code;
+
+    const bool is_left_out = code != OUTCOME_DONE && p->number != 0 && p->state.setup.is_timed;
+    if (is_left_out) {
+        snprintf(p->state.why, sizeof p->state.why, "left out: %.300s", error);
+        memcpy(p->state.detail, p->state.why, sizeof p->state.detail);
+        p->state.mark = SCENARIO_STEP_WARN;
+    }
+
+    if (p->played != NULL) {
+        note_played(p, step, at_us, code);
+    }
+    return is_left_out ? OUTCOME_DONE : code;
 }
 
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
+
+/* Whether a part of the step `restart` can succeed on this site, and after the steps so far. */
+static bool can_come(const struct scenario_step_state *st, const struct scenario_step *part)
+{
+    const struct topology *t = &st->cluster->topology;
+    if (scenario_steps_lack(part, t) != NULL) {
+        return false;
+    }
+    if (part->step == SCENARIO_PHONES_HOME) {
+        return t->policies.fallback != FALLBACK_MANUAL;
+    }
+    if (part->step == SCENARIO_ROUTED) {
+        return !st->traffic_off && t->policies.login != LOGIN_MANUAL &&
+               st->rested < topology_agents_total(t);
+    }
+    return true;
+}
 
 /* Break one process, heal it, and wait until all that the site has is back. */
 static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
@@ -132,8 +169,7 @@ static int restart_one(struct scenario_phases *p, const struct scenario_step *al
     uint32_t n = 0;
 
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        const bool lacks_calls = parts[i].step == SCENARIO_ROUTED && p->state.traffic_off;
-        if (scenario_steps_lack(&parts[i], &p->state.cluster->topology) == NULL && !lacks_calls) {
+        if (can_come(&p->state, &parts[i])) {
             steps[n] = parts[i];
             memcpy(steps[n++].within, all->within, sizeof all->within);
         }
@@ -201,11 +237,24 @@ static void end_workload(struct scenario_phases *p, const struct scenario_step *
     }
 }
 
+/* The faults are undone, unless the state that the steps have left is the answer. */
+static int give_up(struct scenario_phases *p)
+{
+    p->unjudged = true;
+    if (p->state.pace.may_hold) {
+        return OUTCOME_DONE;
+    }
+    return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+}
+
 /* Run steps in their order. A step that times out is noted and the run continues, so that later
  * steps show how serious it is. A step that is impossible ends the run unjudged. */
 static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
+        if (steps[i].at[0] != '\0') {
+            scenario_timed_reach(&p->state, scenario_entries_us(steps[i].at));
+        }
         if (p->state.ops->interrupted(p->state.ops->context)) {
             return OUTCOME_INTERRUPTED;
         }
@@ -233,8 +282,7 @@ static int run_steps(struct scenario_phases *p, const struct scenario_step *step
 
         note_step(p, &steps[i], code);
         if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
-            p->unjudged = true;
-            return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+            return give_up(p);
         }
 
         /* With a detail, the step gave up waiting for SIP phones. */
@@ -249,6 +297,7 @@ static int run_phase(struct scenario_phases *p, const char *phase,
                      const struct scenario_step *steps, uint32_t n)
 {
     p->phase = phase;
+    p->state.is_preparing = strcmp(phase, "given") == 0;
     p->number = 0;
     return run_steps(p, steps, n);
 }
@@ -269,12 +318,26 @@ static void announce(const struct scenario_step_state *st)
     }
 }
 
+static int run_source(struct scenario_phases *p)
+{
+    const struct scenario_step *step = NULL;
+    p->phase = "when";
+    for (p->number = 1; (step = p->source->next(p->source->context, &p->state)) != NULL;
+         p->number++) {
+        TRY(run_steps(p, step, 1));
+    }
+    return OUTCOME_DONE;
+}
+
 /* The phases `when` and `then`, under the workload. */
 static int run_trial(struct scenario_phases *p, const struct scenario *s)
 {
     scenario_workload_lead_in(&p->state);
 
-    int code = run_phase(p, "when", s->when, s->when_count);
+    int code = p->source != NULL ? run_source(p) : run_phase(p, "when", s->when, s->when_count);
+    if (p->state.setup.is_timed) {
+        scenario_timed_reach(&p->state, now_us(p) + 1); /* so the answer tells the phases apart */
+    }
     if (code == OUTCOME_DONE && !p->unjudged) {
         code = run_phase(p, "then", s->then, s->then_count);
     }
@@ -297,7 +360,7 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     p->state.scenario = s;
     p->state.setup = scenario_setup_of(s, &p->state.cluster->topology);
     scenario_pace_init(&p->state);
-    if (p->state.pace.is_on) {
+    if (p->state.pace.is_on && p->source == NULL) {
         p->played = json_array();
         p->state.requests = json_array();
     }
@@ -324,12 +387,11 @@ int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *a
 {
     const struct scenario_step_ops *ops = p->state.ops;
     const int64_t at_us = scenario_entries_us(action->at);
-    do {
-        ops->pass_step(ops->context, at_us);
-        if (ops->interrupted(ops->context)) {
-            return OUTCOME_INTERRUPTED;
-        }
-    } while (now_us(p) < at_us);
+    ops->pass_step(ops->context, at_us); /* also what the last action has made due at once */
+    scenario_timed_reach(&p->state, at_us);
+    if (ops->interrupted(ops->context)) {
+        return OUTCOME_INTERRUPTED;
+    }
 
     p->phase = "actions";
     p->number = 0;

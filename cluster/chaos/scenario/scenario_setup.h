@@ -13,7 +13,8 @@
 
 struct scenario_setup {
     bool is_paced;     /* each step waits for its effect in Raft (scenario_pace.h) */
-    bool is_watched;   /* no step does, because a lesson sets its own pace */
+    bool is_watched;   /* no step does, because the file sets its own pace */
+    bool is_timed;     /* by a time for each step (scenario_timed.h) */
     bool holds_timers; /* a simulation holds the election timers, unless a step lets them run */
     /* The seed draws only the election timeouts. All seeds then have the same history, until a
      * timer expires. */
@@ -37,7 +38,8 @@ MUST_CHECK int scenario_setup_load(const struct scenario *s, const char *name, c
                                    uint64_t seed, struct topology *ret);
 /* Print as a topology file the cluster that a scenario describes itself, instead of naming one. */
 void scenario_setup_write(FILE *out, const struct scenario *s);
-/* OUTCOME_CONFIG, printed with its remedy, if the cluster can never become ready for the steps. */
+/* OUTCOME_CONFIG, printed with its remedy, if the cluster can never become ready for the steps,
+ * or can never do without a node that a step removes. */
 MUST_CHECK int scenario_setup_admit(const struct scenario *s, const struct topology *t);
 
 #endif

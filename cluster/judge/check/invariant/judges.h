@@ -41,7 +41,8 @@ struct check_gaps {
     const struct history_leg *first; /* the earliest of the bad ones */
     int64_t still_us;                /* the longest standstill subtracted from a gap */
 };
-struct check_gaps check_call_gaps(const struct history *h);
+/* Of the legs that had not ended before `from_us`. */
+struct check_gaps check_call_gaps(const struct history *h, int64_t from_us);
 /* The longest pause of a leg's media, in us; 0 if the other party had a reason to send nothing,
  * such as having hung up. */
 int64_t check_call_pause(const struct history *h, const struct history_leg *leg);
@@ -95,6 +96,8 @@ check_judge check_raft_1;
 check_judge check_raft_2;
 /* A new leader serves only once it has every entry that any node applied before. */
 check_judge check_raft_3;
+/* A leader commits an entry only when a majority of its voters has stored it. */
+check_judge check_raft_stored_4;
 
 /* What CTI clients are sent, and what rehome's own ones know, is what happened. Only for a site
  * with a CTI Server. */
@@ -107,6 +110,8 @@ check_judge check_proc_1;
 check_judge check_live_1;
 /* While faults last, the cluster serves all that its healthy part could. */
 check_judge check_live_2;
+/* While the cluster is calm, a whole node answers each write and read. */
+check_judge check_requests_live_3;
 
 /* For check_raft_3: if two different entries were committed at one index, report the first. */
 bool check_raft_lost_entry(const struct history *h, struct check_result *ret);
