@@ -71,24 +71,34 @@ static int fsm_apply(struct raft_fsm *fsm, const struct raft_buffer *buf, void *
 }
 
 /* Whether libraft 0.22.1 asks for a snapshot before it is ready. It asks again after each step. */
-static bool is_too_early(const struct raft *raft)
+static bool is_too_early(const struct replica *r)
 {
+    const struct raft *raft = &r->raft;
+
     /* It would ignore the end of a write whose entries it has compacted (legacyPersistEntriesCb),
      * and so never confirm them. */
     if (raft->last_applied > raft->last_stored + raft->legacy.snapshot_trailing) {
         return true;
     }
 
-    /* It marks applied changes as committed in later steps (legacyApply), and until then would give
-     * the snapshot earlier members. */
+    /* It gives the snapshot the members that it takes for committed. After a restart, those may be
+     * of an entry that is not applied yet. */
+    if (raft->configuration_committed_index > raft->last_applied) {
+        return true;
+    }
+
+    /* It marks an applied change as committed in a later step (legacyApply). And if the message
+     * that it is handling has brought the next change, replica_members_receive marks the one before
+     * only afterwards. A node with earlier members may elect a leader that lacks committed
+     * entries. */
     const raft_index open = raft->configuration_uncommitted_index;
-    return open != 0 && open <= raft->last_applied;
+    return open != 0 && (open <= raft->last_applied || r->receiving != NULL);
 }
 
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsigned *n_bufs)
 {
     struct replica *r = fsm->data;
-    if (is_too_early(&r->raft)) {
+    if (is_too_early(r)) {
         return RAFT_BUSY;
     }
 

@@ -137,3 +137,21 @@ refused() {
     run -0 --separate-stderr play --json
     jq_true '.raft.logs[2].state == "spare"' <<<"$output"
 }
+
+@test "timed: a majority need not settle if it needs the vote of a standby whose promotion was overwritten" {
+    file 'servers: 5' 'raft_latency: 1ms' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S5}' \
+        '  - {at: 14ms, step: remove, target: S4}' \
+        '  - {at: 30ms, step: break, target: S5}' \
+        '  - {at: 38ms, step: add, target: S4}' \
+        '  - {at: 40ms, step: remove, target: S2}' \
+        '  - {at: 50ms, step: time_out, target: S3}' \
+        '  - {at: 100ms, step: heal}' \
+        '  - {at: 110ms, step: cut, sides: "S3 / S1,S2,S4,S5"}' \
+        '  - {at: 120ms, step: time_out, target: S1}' \
+        '  - {at: 130ms, step: heal}' \
+        '  - {at: 140ms, step: break, target: S1}'
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"they need not settle"* ]]
+    [[ "$output" == *"S4 says no: my log ends in a later term"* ]]
+}

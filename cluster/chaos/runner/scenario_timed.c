@@ -8,6 +8,7 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/process/node.h"
+#include "node/replica/replica_seam.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -28,6 +29,11 @@ static const struct msg_op_node_status *status_of(const struct scenario_step_sta
     return &st->cluster_status->procs[node.v - 1].node;
 }
 
+static const struct member *member_of(const struct scenario_step_state *st, struct proc_id running)
+{
+    return &sim_life_parts(sim_proc_life(sim_world_proc(st->ops->world, running))).node->member;
+}
+
 /* The running servers that still have their disks. */
 static uint64_t find_healthy(const struct scenario_step_state *st)
 {
@@ -37,6 +43,23 @@ static uint64_t find_healthy(const struct scenario_step_state *st)
         healthy |= runs && !status_of(st, id)->abstains ? proc_set_of(id) : 0;
     }
     return healthy;
+}
+
+/* A promotion that was not committed can be overwritten. A server that still has it then needs the
+ * vote of that standby, which refuses because its log ends in a later term, and which cannot stand
+ * itself. Raft has no way out of that, until the missing voter returns. */
+static uint64_t find_lost_promotions(const struct scenario_step_state *st, uint64_t healthy,
+                                     struct proc_id candidate)
+{
+    const uint64_t term = replica_seam_last_term(&member_of(st, candidate)->replica);
+    uint64_t standbys = 0;
+    PROC_SET_EACH (id, healthy) {
+        if (!proc_set_has(status_of(st, id)->voters, id) &&
+            replica_seam_last_term(&member_of(st, id)->replica) > term) {
+            standbys |= proc_set_of(id);
+        }
+    }
+    return standbys;
 }
 
 /* Raft promises progress if the network is whole and fast, and the healthy servers are a majority.
@@ -59,7 +82,8 @@ static bool must_settle(const struct scenario_step_state *st)
 
     const uint64_t healthy = find_healthy(st);
     PROC_SET_EACH (id, healthy) {
-        if (!members_majority((struct members){.voters = status_of(st, id)->voters}, healthy)) {
+        const struct members own = {.voters = status_of(st, id)->voters};
+        if (!members_majority(own, healthy & ~find_lost_promotions(st, healthy, id))) {
             return false;
         }
     }
@@ -71,8 +95,7 @@ static const char *lack_of(const struct scenario_step_state *st, struct proc_id 
 {
     const struct msg_op_node_status *leader = status_of(st, st->cluster_status->leader);
     const struct msg_op_node_status *own = status_of(st, id);
-    struct sim_life *life = sim_proc_life(sim_world_proc(st->ops->world, id));
-    const struct member *member = &sim_life_parts(life).node->member;
+    const struct member *member = member_of(st, id);
 
     if (own->term != leader->term || own->applied != leader->last) {
         return "does not catch up";

@@ -155,6 +155,25 @@ static void read_entry(struct audit_node *n, const struct event *e)
     }
 }
 
+/* libraft gives a snapshot the members that it takes for committed at that moment. */
+static void judge_snapshot_members(const struct audit_node *n, uint64_t index)
+{
+    const struct replica *r = replica_of(n);
+    const uint64_t named = r->raft.configuration_committed_index;
+    uint64_t last = min(named, index);
+    for (uint64_t i = max(last + 1, r->log.first); i <= index; i++) {
+        const struct replica_log_row *row = replica_log_row(&r->log, i);
+        if (row != NULL && row->kind == LOG_ENTRY_MEMBERS) {
+            last = i;
+        }
+    }
+
+    audit_rule_safety(n->c, named == last,
+                      "a snapshot does not name the members of its last entry: "
+                      "it ends with entry %" PRIu64 ", and has the members of entry %" PRIu64,
+                      index, named);
+}
+
 static void read_snapshot(struct audit_node *n, const struct event *e)
 {
     const struct replica *r = replica_of(n);
@@ -171,6 +190,9 @@ static void read_snapshot(struct audit_node *n, const struct event *e)
                           "one early snapshot makes all later ones early");
     }
 
+    if (strcmp(e->text, "taken") == 0) {
+        judge_snapshot_members(n, (uint64_t)e->value);
+    }
     if (r->running) {
         n->raft.snapshot = (uint64_t)e->value;
     }
