@@ -127,6 +127,9 @@ struct replica {
     int (*io_append)(struct raft_io *io, struct raft_io_append *req,
                      const struct raft_entry entries[], unsigned n, raft_io_append_cb cb);
 
+    struct raft_entry *loaded; /* from the disk, until replica_seam_own_loaded; borrowed */
+    size_t loaded_n;
+
     struct raft_message *receiving; /* being handled by libraft; NULL: none */
     uint64_t last_index, last_term; /* the end of the log before that message */
     uint64_t kept_term;             /* the term that is on disk */

@@ -2,6 +2,7 @@
 
 #include "node/base/proc_set.h"
 #include "node/replica/replica_members.h"
+#include "node/replica/replica_seam.h"
 
 bool replica_era_is_over(const struct replica *r, const struct raft_message *message)
 {
@@ -54,6 +55,12 @@ static int seam_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
     const struct raft *raft = io->data;
     struct replica *r = raft->data;
     TRY(r->io_load(io, term, voted_for, snapshot, first, entries, n));
+    r->loaded = *entries;
+    r->loaded_n = *n;
+    if (*snapshot == NULL) {
+        replica_seam_own_loaded(r);
+    }
+
     if (!votes_alone(r, last_members(*snapshot, *first, *entries, *n))) {
         return 0;
     }

@@ -4,6 +4,7 @@
 #include "node/registry/registry_snapshot.h"
 #include "node/replica/replica_entry.h"
 #include "node/replica/replica_progress.h"
+#include "node/replica/replica_seam.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -180,6 +181,7 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
         snprintf(event.text, sizeof event.text, "installed");
         event.value = (int64_t)replica_snapshot(r);
     } else {
+        replica_seam_own_loaded(r);
         snprintf(event.text, sizeof event.text, "loaded");
         event.value = (int64_t)r->hashed;
     }

@@ -428,6 +428,28 @@ void replica_seam_heartbeat(struct replica *r, struct proc_id to, uint64_t match
     }
 }
 
+/* Loaded entries share one block for each file. libraft 0.22.1 frees a block when the log no longer
+ * has any of its entries, even if one is still being sent, and then frees it again (destroyEntry,
+ * logRelease). So each gets memory of its own, as the entries that arrive later have. */
+void replica_seam_own_loaded(struct replica *r)
+{
+    for (size_t i = 0; i < r->loaded_n; i++) {
+        struct raft_entry *entry = &r->loaded[i];
+        void *own = raft_malloc(max(entry->buf.len, (size_t)1));
+        ASSERT(own != NULL);
+        memcpy(own, entry->buf.base, entry->buf.len);
+
+        if (i + 1 == r->loaded_n || entry[1].batch != entry->batch) {
+            raft_free(entry->batch);
+        }
+        entry->buf.base = own;
+        entry->batch = NULL;
+    }
+
+    r->loaded = NULL;
+    r->loaded_n = 0;
+}
+
 /* -- Reading a snapshot to send it to a follower. -- */
 
 struct reading {

@@ -23,4 +23,8 @@ bool replica_seam_contradicts(const struct replica *r, const struct raft_message
 /* The term of the last entry of libraft's in-memory log; 0: the log is empty. */
 uint64_t replica_seam_last_term(const struct replica *r);
 
+/* Call this during the start, as soon as it cannot fail any more: libraft's way out of a failed one
+ * needs the entries as they were loaded. */
+void replica_seam_own_loaded(struct replica *r);
+
 #endif

@@ -224,6 +224,9 @@ static void read_entries(struct audit_node *n, struct proc_id to,
     const struct replica *r = replica_of(n);
 
     for (unsigned i = 0; i < m->n_entries; i++) {
+        audit_rule_always(n->c, m->entries[i].batch == NULL,
+                          "a sent entry shares memory that a snapshot may free: entry %llu",
+                          m->prev_log_index + 1 + i);
         if (m->entries[i].type == RAFT_CHANGE) {
             audit_rule_always(n->c, i == 0, "a change of the members is not first in its message");
             audit_rule_always(n->c,
