@@ -124,7 +124,7 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
     printf '%s\n' 'name: mine' 'title: Mine' 'topology: lesson-three' 'lesson: 1' 'when:' '  - {step: say, text: Look.}' \
         '  - {step: until, within: 1s, text: sends}' '  - {step: write, target: leader}' '  - {step: drop, sides: "leader / rest"}' >"$file"
     run -0 "$REHOME" sim --scenario "$file" --quiet
-    [[ "$output" == *"Raft messages were dropped"* && "$output" != *"Nothing was broken"* ]]
+    [[ "$output" == *"Raft messages were dropped"* && "$output" != *"No fault was made"* ]]
 }
 
 # bats test_tags=computes

@@ -223,7 +223,7 @@ teardown() {
     run "$REHOME" down
     echo "$output"
     [ "$status" = 0 ]
-    [[ "$output" == *"verdict: inconclusive"*"The run could not test "*"Nothing was broken."*" checks passed, "*" inconclusive; "* ]]
+    [[ "$output" == *"verdict: inconclusive"*"The run could not test "*"No fault was made."*" checks passed, "*" inconclusive; "* ]]
     report=$(sed -n 's/^report //p' <<<"$output")
     [ -s "$report" ]
     [ "$("$REHOME" report)" = "$report" ]

@@ -25,7 +25,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     run -0 --separate-stderr "$REHOME" down --json
     summary=$(jq -r .summary "$(jq -r .run <<<"$output")/verdict.json")
     echo "$summary"
-    [[ "$summary" == "Nothing was broken."* && "$(jq -r .verdict <<<"$output")" != fail ]]
+    [[ "$summary" == "No fault was made."* && "$(jq -r .verdict <<<"$output")" != fail ]]
 }
 
 @test "the leader is removed under traffic, stays removed over down and up, and rejoins with an empty log" {

@@ -511,7 +511,7 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         add(&s, "%u Raft %s dropped, delayed or duplicated. ", tampered,
             plural_of(tampered, "message was", "messages were"));
     } else if (s.effects->faults_n == 0 && jump[0] == '\0') {
-        add(&s, j->run.trimmed != NULL ? "No fault began since. " : "Nothing was broken. ");
+        add(&s, j->run.trimmed != NULL ? "No fault began since. " : "No fault was made. ");
     }
 
     if (s.effects->faults_n > 0) {

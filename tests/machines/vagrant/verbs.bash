@@ -75,7 +75,7 @@ ends_in_a_pass() {
 }
 
 # A new run has had no fault, and a pass needs one.
-ends_unbroken() { ends_with 'Nothing was broken|verdict: pass'; }
+ends_unbroken() { ends_with 'No fault was made|verdict: pass'; }
 
 phones_moved() { until_true 90 status '.nodes[] | select(.name == "sub2") | .phones >= 400'; }
 

@@ -247,7 +247,7 @@ def check_other_causes(run, said, verdict):
 def of_chaos(run, verdict, logouts):
     """`logouts`: how many agents have a row in the controller's table of logouts, or a logout at a PG."""
     if not run.faults:
-        if not verdict["summary"].startswith("Nothing was broken."):
+        if not verdict["summary"].startswith("No fault was made."):
             yield "no fault was made, but the summary does not say so"
         return
 
