@@ -214,15 +214,17 @@ static int keep_least(const struct raft_search_ask *ask, const struct trial_shru
     return OUTCOME_DONE;
 }
 
-static void print_least(const struct raft_search_ask *ask, const struct trial_shrunk *found,
-                        const char *path, const json_t *verdict)
+static void print_steps(const struct raft_search_ask *ask, const struct trial_shrunk *found)
 {
-    printf("seed %" PRIu64 ": %u of %u steps %s enough, after %u trials:\n\n", ask->first,
-           found->trial.steps_n, found->drawn, plural_of(found->trial.steps_n, "is", "are"),
-           found->played);
+    printf("seed %" PRIu64 ": %u of %u steps %s enough:\n\n", ask->first, found->trial.steps_n,
+           found->drawn, plural_of(found->trial.steps_n, "is", "are"));
     trial_print(stdout, &found->trial);
     putchar('\n');
+}
 
+static void print_answer(const struct raft_search_ask *ask, const struct trial_shrunk *found,
+                         const char *path, const json_t *verdict)
+{
     if (verdict != NULL) {
         judge_print(verdict, ask->form);
     } else {
@@ -244,6 +246,10 @@ int raft_search_shrink(const struct raft_search_ask *ask)
         return say_that_it_passes(ask);
     }
 
+    if (!ask->json) {
+        print_steps(ask, &found);
+    }
+
     char path[SCENARIO_PATH_LEN];
     json_t *verdict = NULL;
     TRY(keep_least(ask, &found, path, &verdict));
@@ -258,7 +264,7 @@ int raft_search_shrink(const struct raft_search_ask *ask)
                              (int)found.played, "file", json_text_of(path), "rerun",
                              json_text_of(line), "raft", json_object_get(verdict, "raft")));
     } else {
-        print_least(ask, &found, path, verdict);
+        print_answer(ask, &found, path, verdict);
     }
 
     json_decref(verdict);

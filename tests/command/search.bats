@@ -90,6 +90,21 @@ refused() {
     [[ "$output" == *"no leader is elected, although S2,S3 are healthy"* ]]
 }
 
+@test "timed: the servers get time to settle after a long delay, and need not if their timeouts hardly differ" {
+    file 'servers: 3' 'when:' '  - {at: 10ms, step: time_out, target: S1}' '  - {at: 10ms, step: delay, sides: S1 / S2, by: 30s}'
+    run -0 play
+
+    file 'servers: 3' 'raft: {election_spread: 1ms}' 'when: [{at: 10ms, step: break, target: S1}]'
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"they need not settle"* ]]
+}
+
+@test "timed: steps without a time beside them are refused" {
+    for list in given then finally; do
+        refused "so there can be none under \`$list\`" '  - {at: 10ms, step: heal}' "$list: [{step: write, target: S1, value: 21}]"
+    done
+}
+
 @test "timed: bad times and steps are named" {
     refused "the step heal needs at" '  - {at: 10ms, step: break, target: S1}' '  - {step: heal}'
     refused 'only `actions` have a time' '  - {step: break, target: S1}' '  - {at: 10ms, step: heal}'

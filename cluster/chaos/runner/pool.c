@@ -116,7 +116,10 @@ static void reap(const struct pool_work *w, struct job *j)
     bool complete = read(j->out, &byte, 1) == 1 && WIFEXITED(status) && WEXITSTATUS(status) == 0;
 
     last_line(j->errors, message);
-    if (!complete && message[0] == '\0') {
+
+    /* A fault of memory comes without last words, so the line is about something else. */
+    const bool is_silent = WIFSIGNALED(status) && WTERMSIG(status) == SIGSEGV;
+    if (!complete && (message[0] == '\0' || is_silent)) {
         if (WIFSIGNALED(status)) {
             snprintf(message, sizeof message, "ended by signal %d", WTERMSIG(status));
         } else {

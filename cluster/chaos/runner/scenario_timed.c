@@ -13,7 +13,8 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define POLL_US 10000
+#define POLL_US  10000
+#define LEAST_US 5000 /* that a vote takes on the fastest network, with its syncs */
 
 void scenario_timed_reach(struct scenario_step_state *st, int64_t at_us)
 {
@@ -62,7 +63,8 @@ static uint64_t find_lost_promotions(const struct scenario_step_state *st, uint6
     return standbys;
 }
 
-/* Raft promises progress if the network is whole and fast, and the healthy servers are a majority.
+/* Raft promises progress if the network is whole, a message is much faster than the timeouts and
+ * their spread, and the healthy servers are a majority.
  * During a change they may differ about the voters, so that must hold by the list of each. */
 static bool must_settle(const struct scenario_step_state *st)
 {
@@ -70,7 +72,8 @@ static bool must_settle(const struct scenario_step_state *st)
     const int64_t latency_us = max(scenario_entries_us(s->raft_latency), 0) +
                                max(scenario_entries_us(s->link_latency), 0) +
                                max(scenario_entries_us(s->link_jitter), 0);
-    if (4 * latency_us > st->cluster->topology.timers.raft_election.us) {
+    const struct topology_timers *timers = &st->cluster->topology.timers;
+    if (min(timers->raft_election.us, timers->raft_spread.us) < 4 * max(latency_us, LEAST_US)) {
         return false;
     }
 
@@ -155,6 +158,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
     const struct topology_timers *timers = &st->cluster->topology.timers;
     const int64_t election_over_us =
         ops->now_us(ops->context) + timers->raft_election.us + timers->raft_spread.us;
+    const int64_t delayed_us = max(st->pace.delayed_until_us - ops->now_us(ops->context), 0);
 
     for (;;) {
         scenario_timed_reach(st, ops->now_us(ops->context) + POLL_US);
@@ -172,7 +176,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
             snprintf(st->detail, sizeof st->detail, "with these faults they need not settle");
             return OUTCOME_DONE;
         }
-        if (now_us >= until_us) {
+        if (now_us >= until_us + delayed_us) {
             return OUTCOME_TIMEOUT;
         }
     }

@@ -515,6 +515,23 @@ void scenario_steps_judge_words(struct yaml_file *f)
     }
 }
 
+/* Nothing waits in a timed exercise, so a step without a time would have no effect to count on. */
+static void judge_beside_times(struct yaml_file *f, const struct scenario *s)
+{
+    const bool only_settles = s->finally_count == 1 && s->finally[0].step == SCENARIO_SETTLED;
+    const char *const lists[] = {s->given_count > 0 ? "given" : NULL,
+                                 s->then_count > 0 ? "then" : NULL,
+                                 only_settles ? NULL : "finally"};
+    for (size_t i = 0; i < COUNT(lists); i++) {
+        if (lists[i] != NULL) {
+            yaml_file_complain(f, yaml_file_at(f, "%s", lists[i]),
+                               "give these steps times, and put them into `when`",
+                               "the steps under `when` have times, so there can be none under `%s`",
+                               lists[i]);
+        }
+    }
+}
+
 struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s)
 {
     struct scenario_steps_needs needs = {0};
@@ -525,6 +542,9 @@ struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const stru
     judge_list(f, "finally", s->finally, s->finally_count, is_terse, &needs);
     judge_list(f, "actions", s->actions, s->actions_count, is_terse, &needs);
     judge_branches(f, s);
+    if (scenario_is_timed(s)) {
+        judge_beside_times(f, s);
+    }
 
     for (uint32_t i = 0; i < s->triggers_count; i++) {
         judge_service(f, "triggers", i, s->triggers[i].how, s->triggers[i].service);

@@ -53,7 +53,9 @@ void trial_step_expand(const struct trial_step *step, struct scenario_step *ret)
     if (step->number != 0) {
         snprintf(ret->number, sizeof ret->number, "%u", step->number);
     }
-    if (step->value != 0) {
+    if (step->deletes) {
+        snprintf(ret->value, sizeof ret->value, "off");
+    } else if (step->value != 0) {
         snprintf(ret->value, sizeof ret->value, "%u", step->value);
     }
 }

@@ -23,6 +23,7 @@ struct trial_step {
     bool one_way, wipe;
     int64_t by_us;
     uint32_t number, value; /* 0: the step has none */
+    bool deletes;           /* it writes `off` in place of its value */
 };
 
 struct trial_settings {

@@ -85,6 +85,7 @@ static bool draw_write(const struct moment *m, struct trial_step *step)
 
     step->number = last->number;
     step->value = last->value;
+    step->deletes = one_in(m->draw, 6);
     return aim(step, SCENARIO_WRITE, victim_of(m, m->alive));
 }
 

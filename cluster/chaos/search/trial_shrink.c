@@ -12,6 +12,8 @@
 #define POLISH_PATIENCE 400
 #define TRIES_MAX       20000
 #define LIMIT_S         600
+#define TIMER_US        150000 /* the shortest election timeout */
+#define TIMERS_COUNTED  3
 #define GRAIN_US        100
 
 #define COUNT(a) (sizeof(a) / sizeof(a)[0])
@@ -21,6 +23,7 @@ struct walk {
     struct trial_shrunk least;
     struct trial next; /* that is being played */
     struct rand_state rand;
+    uint32_t length;  /* of the least, as length_of gives it */
     uint32_t in_vain; /* tries since the last gain */
     bool polishes;
 };
@@ -215,8 +218,8 @@ static uint32_t change(struct walk *w, struct trial *t)
 
     /* Another ending after the same beginning may be a shorter way to the bug. */
     if (!w->polishes && below(w, 4) == 0) {
-        const uint32_t steps_n = t->steps_n;
-        t->steps_n = below(w, 2) == 0 ? 0 : below(w, steps_n);
+        const uint32_t steps_n = min(t->steps_n + below(w, 2), (uint32_t)TRIAL_STEPS_MAX);
+        t->steps_n = below(w, 2) == 0 ? 0 : below(w, t->steps_n);
         return steps_n;
     }
 
@@ -250,8 +253,15 @@ static int64_t clutter_of(const struct trial *t)
     return (10 * settings + details) * 20000 + begin_of_gap(t, t->steps_n);
 }
 
-static void consider(struct walk *w, const struct trial_failure *failure)
+/* Elections by a timer are steps too for a reader, who does not find them in the file. */
+static uint32_t length_of(const struct trial *t, const struct trial_result *result)
 {
+    return t->steps_n + (uint32_t)min(result->counts.virtual_us / TIMER_US, TIMERS_COUNTED);
+}
+
+static void consider(struct walk *w, const struct trial_result *result)
+{
+    const struct trial_failure *failure = &result->failure;
     struct trial_shrunk *least = &w->least;
     const bool is_first = least->played++ == 0;
     if (is_first) {
@@ -263,7 +273,12 @@ static void consider(struct walk *w, const struct trial_failure *failure)
         return;
     }
 
-    const bool is_shorter = w->next.steps_n < least->trial.steps_n;
+    const uint32_t length = length_of(&w->next, result);
+    if (!is_first && length > w->length) {
+        return;
+    }
+
+    const bool is_shorter = length < w->length;
     const bool is_plainer = clutter_of(&w->next) < clutter_of(&least->trial);
     if (is_first || is_shorter || (w->polishes && is_plainer)) {
         w->in_vain = 0;
@@ -271,6 +286,7 @@ static void consider(struct walk *w, const struct trial_failure *failure)
         return;
     }
 
+    w->length = length;
     least->trial = w->next;
     least->failure = *failure;
 }
@@ -299,20 +315,20 @@ static void run_walk(void *context, uint64_t piece, void *state)
     if (w->least.played == 0) {
         w->rand.v = job->seed;
         trial_play_seed(job->seed, &w->next, &result);
-        consider(w, &result.failure);
+        consider(w, &result);
     }
 
     while (goes_on(w, job)) {
         w->next = w->least.trial;
         const uint32_t steps_n = change(w, &w->next);
         trial_play(&w->next, rand_next(&w->rand), steps_n, &result);
-        consider(w, &result.failure);
+        consider(w, &result);
     }
 }
 
 static void on_crash(void *context, uint64_t piece, void *state, const char *message)
 {
-    const struct trial_failure crash = trial_play_crash(message);
+    const struct trial_result crash = {.failure = trial_play_crash(message)};
     (void)context;
     (void)piece;
     consider(state, &crash);

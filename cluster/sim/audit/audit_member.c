@@ -260,6 +260,7 @@ void audit_member_received(struct audit_node *n, const struct audit_input *in)
     p->heard = n->audit->procs[in->at.v].now;
     s->owed = answer_to(m, in->msg);
     s->lease_before = m->lease_until;
+    s->proven_before = m->peers[in->from.v - 1].proven;
     s->dropped = m->dropped;
 
     if (in->msg->kind == MSG_READ_INDEX) {
@@ -322,6 +323,13 @@ void audit_member_handled(struct audit_node *n, const struct audit_input *in)
 
     if (msg->kind == MSG_LEASE_GRANTED) {
         judge_grant(n, &msg->lease_granted);
+    } else if (msg->kind == MSG_LEASE_RENEW) {
+        const int64_t known_us =
+            max(n->member.proven_before.us, (int64_t)msg->lease_renew.stamp_us);
+        audit_rule_safety(n->c, p->proven.us <= known_us,
+                          "a leader's lease counts from a time that no renewal proves: "
+                          "%" PRId64 " us after the stamp that %s has sent back",
+                          p->proven.us - known_us, audit_node_name(n, in->from.v));
     } else if (msg->kind == MSG_DISMISSED) {
         judge_dismissal(n, in->from, msg->dismissed.index);
     } else if (msg->kind == MSG_NOT_LEADER && msg->not_leader.seq == m->seq) {
@@ -509,7 +517,7 @@ static void look_at_follower(struct audit_node *n, struct proc_id id, struct mem
                     !m->leased || !n->node->registry.nodes[id.v - 1].up || p->down_proposed ||
                         ticked_us - p->counted.us <= timers_of(n)->node_down_after.us,
                     "a silent node is not declared dead");
-    if (p->up && members_of(members, id) == MEMBERSHIP_SPARE &&
+    if (p->up && members_of(members, id) == MEMBERSHIP_SPARE && ticked_us > m->served_since.us &&
         replica_members_committed(&m->replica) > 1) {
         audit_rule_soon(c, AUDIT_ROUGH, n->peers[id.v].dismissed.us >= ticked_us,
                         "a spare is not dismissed");

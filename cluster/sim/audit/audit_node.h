@@ -103,7 +103,7 @@ struct audit_member {
     /* About the message that is being handled. */
     bool ignores;
     enum msg_kind owed;
-    struct instant lease_before;
+    struct instant lease_before, proven_before;
     uint64_t dropped;
 };
 
