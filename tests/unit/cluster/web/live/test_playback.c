@@ -89,8 +89,8 @@ TEST(test_playback__the_next_stop_is_found_without_reading_the_events_before_it)
         assert_int_equal(runfile_event(file, &e), ERR_OK);
     }
 
-    playback_init(
-        &t, &(struct playback_config){file, &topology, FROM_US, 0, 64 * dashboard_size(&topology)});
+    playback_init(&t, &(struct playback_config){file, &topology, FROM_US, 0,
+                                                64 * dashboard_size(&topology), 0});
     while (t.head.at_us < far_us + 10) {
         assert_int_equal(playback_read(&t, far_us + 10), ERR_OK);
     }
