@@ -90,6 +90,21 @@ refused() {
     [[ "$output" == *"no leader is elected, although S2,S3 are healthy"* ]]
 }
 
+@test "timed: the servers get time to settle after a long delay, and need not if their timeouts hardly differ" {
+    file 'servers: 3' 'when:' '  - {at: 10ms, step: time_out, target: S1}' '  - {at: 10ms, step: delay, sides: S1 / S2, by: 30s}'
+    run -0 play
+
+    file 'servers: 3' 'raft: {election_spread: 1ms}' 'when: [{at: 10ms, step: break, target: S1}]'
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"they need not settle"* ]]
+}
+
+@test "timed: steps without a time beside them are refused" {
+    for list in given then finally; do
+        refused "so there can be none under \`$list\`" '  - {at: 10ms, step: heal}' "$list: [{step: write, target: S1, value: 21}]"
+    done
+}
+
 @test "timed: bad times and steps are named" {
     refused "the step heal needs at" '  - {at: 10ms, step: break, target: S1}' '  - {step: heal}'
     refused 'only `actions` have a time' '  - {step: break, target: S1}' '  - {at: 10ms, step: heal}'
@@ -127,4 +142,31 @@ refused() {
         '  - {at: 500ms, step: write, target: S1, value: 23}'
     run -0 --separate-stderr play --json
     jq_true '[.raft.logs[].commit] | unique | length == 1' <<<"$output"
+}
+
+@test "exercise: a server that learns of its removal stops the campaign that it began when its leader died" {
+    file 'servers: 4' 'raft: {pre_vote: true, fast_failover: true}' 'link_jitter: 8ms' 'when:' \
+        '  - {at: 230ms, step: remove, target: S3}' \
+        '  - {at: 420ms, step: lead, target: S4}' \
+        '  - {at: 520ms, step: break, target: S2}'
+    run -0 --separate-stderr play --json
+    jq_true '.raft.logs[2].state == "spare"' <<<"$output"
+}
+
+@test "timed: a majority need not settle if it needs the vote of a standby whose promotion was overwritten" {
+    file 'servers: 5' 'raft_latency: 1ms' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S5}' \
+        '  - {at: 14ms, step: remove, target: S4}' \
+        '  - {at: 30ms, step: break, target: S5}' \
+        '  - {at: 38ms, step: add, target: S4}' \
+        '  - {at: 40ms, step: remove, target: S2}' \
+        '  - {at: 50ms, step: time_out, target: S3}' \
+        '  - {at: 100ms, step: heal}' \
+        '  - {at: 110ms, step: cut, sides: "S3 / S1,S2,S4,S5"}' \
+        '  - {at: 120ms, step: time_out, target: S1}' \
+        '  - {at: 130ms, step: heal}' \
+        '  - {at: 140ms, step: break, target: S1}'
+    run -0 "$REHOME" scenario run ./mine.yaml --backend sim
+    [[ "$output" == *"they need not settle"* ]]
+    [[ "$output" == *"S4 says no: my log ends in a later term"* ]]
 }

@@ -8,11 +8,13 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/process/node.h"
+#include "node/replica/replica_seam.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
-#define POLL_US 10000
+#define POLL_US  10000
+#define LEAST_US 5000 /* that a vote takes on the fastest network, with its syncs */
 
 void scenario_timed_reach(struct scenario_step_state *st, int64_t at_us)
 {
@@ -28,6 +30,11 @@ static const struct msg_op_node_status *status_of(const struct scenario_step_sta
     return &st->cluster_status->procs[node.v - 1].node;
 }
 
+static const struct member *member_of(const struct scenario_step_state *st, struct proc_id running)
+{
+    return &sim_life_parts(sim_proc_life(sim_world_proc(st->ops->world, running))).node->member;
+}
+
 /* The running servers that still have their disks. */
 static uint64_t find_healthy(const struct scenario_step_state *st)
 {
@@ -39,7 +46,25 @@ static uint64_t find_healthy(const struct scenario_step_state *st)
     return healthy;
 }
 
-/* Raft promises progress if the network is whole and fast, and the healthy servers are a majority.
+/* A promotion that was not committed can be overwritten. A server that still has it then needs the
+ * vote of that standby, which refuses because its log ends in a later term, and which cannot stand
+ * itself. Raft has no way out of that, until the missing voter returns. */
+static uint64_t find_lost_promotions(const struct scenario_step_state *st, uint64_t healthy,
+                                     struct proc_id candidate)
+{
+    const uint64_t term = replica_seam_last_term(&member_of(st, candidate)->replica);
+    uint64_t standbys = 0;
+    PROC_SET_EACH (id, healthy) {
+        if (!proc_set_has(status_of(st, id)->voters, id) &&
+            replica_seam_last_term(&member_of(st, id)->replica) > term) {
+            standbys |= proc_set_of(id);
+        }
+    }
+    return standbys;
+}
+
+/* Raft promises progress if the network is whole, a message is much faster than the timeouts and
+ * their spread, and the healthy servers are a majority.
  * During a change they may differ about the voters, so that must hold by the list of each. */
 static bool must_settle(const struct scenario_step_state *st)
 {
@@ -47,7 +72,8 @@ static bool must_settle(const struct scenario_step_state *st)
     const int64_t latency_us = max(scenario_entries_us(s->raft_latency), 0) +
                                max(scenario_entries_us(s->link_latency), 0) +
                                max(scenario_entries_us(s->link_jitter), 0);
-    if (4 * latency_us > st->cluster->topology.timers.raft_election.us) {
+    const struct topology_timers *timers = &st->cluster->topology.timers;
+    if (min(timers->raft_election.us, timers->raft_spread.us) < 4 * max(latency_us, LEAST_US)) {
         return false;
     }
 
@@ -59,7 +85,8 @@ static bool must_settle(const struct scenario_step_state *st)
 
     const uint64_t healthy = find_healthy(st);
     PROC_SET_EACH (id, healthy) {
-        if (!members_majority((struct members){.voters = status_of(st, id)->voters}, healthy)) {
+        const struct members own = {.voters = status_of(st, id)->voters};
+        if (!members_majority(own, healthy & ~find_lost_promotions(st, healthy, id))) {
             return false;
         }
     }
@@ -71,8 +98,7 @@ static const char *lack_of(const struct scenario_step_state *st, struct proc_id 
 {
     const struct msg_op_node_status *leader = status_of(st, st->cluster_status->leader);
     const struct msg_op_node_status *own = status_of(st, id);
-    struct sim_life *life = sim_proc_life(sim_world_proc(st->ops->world, id));
-    const struct member *member = &sim_life_parts(life).node->member;
+    const struct member *member = member_of(st, id);
 
     if (own->term != leader->term || own->applied != leader->last) {
         return "does not catch up";
@@ -132,6 +158,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
     const struct topology_timers *timers = &st->cluster->topology.timers;
     const int64_t election_over_us =
         ops->now_us(ops->context) + timers->raft_election.us + timers->raft_spread.us;
+    const int64_t delayed_us = max(st->pace.delayed_until_us - ops->now_us(ops->context), 0);
 
     for (;;) {
         scenario_timed_reach(st, ops->now_us(ops->context) + POLL_US);
@@ -149,7 +176,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
             snprintf(st->detail, sizeof st->detail, "with these faults they need not settle");
             return OUTCOME_DONE;
         }
-        if (now_us >= until_us) {
+        if (now_us >= until_us + delayed_us) {
             return OUTCOME_TIMEOUT;
         }
     }
