@@ -76,14 +76,29 @@ static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_CLIENT_SENT] = "content",
                                                      [EVENT_CALL_VARIABLE] = "hash"};
 
-/* An index, a term or a timeout in `epoch` is also given under this key. */
-static const char *const epoch_keys[EVENT_COUNT] = {
-    [EVENT_RAFT_LOG] = "compacted",          [EVENT_RAFT_MEMBERS] = "index",
-    [EVENT_WRITE_ANSWERED] = "index",        [EVENT_READ_ANSWERED] = "index",
-    [EVENT_LOCAL_READ_ANSWERED] = "index",   [EVENT_FORWARD_ANSWERED] = "index",
-    [EVENT_FORWARD_READ_ANSWERED] = "index", [EVENT_WRITE_DUE] = "timeout_ms",
-    [EVENT_READ_DUE] = "timeout_ms",         [EVENT_RAFT_ASK] = "last_term",
-    [EVENT_RAFT_PROGRESS] = "match"};
+/* An index, a term or a timeout in `epoch` is also given under this key. The keys are columns of a
+ * CSV file in this order, so a new one goes last. */
+static const struct {
+    enum event_kind kind;
+    const char *key;
+} epoch_keys[] = {{EVENT_RAFT_LOG, "compacted"},          {EVENT_RAFT_MEMBERS, "index"},
+                  {EVENT_WRITE_ANSWERED, "index"},        {EVENT_READ_ANSWERED, "index"},
+                  {EVENT_LOCAL_READ_ANSWERED, "index"},   {EVENT_FORWARD_ANSWERED, "index"},
+                  {EVENT_FORWARD_READ_ANSWERED, "index"}, {EVENT_WRITE_DUE, "timeout_ms"},
+                  {EVENT_READ_DUE, "timeout_ms"},         {EVENT_RAFT_PROGRESS, "match"},
+                  {EVENT_RAFT_ASK, "last_term"}};
+
+#define EPOCH_KEYS (sizeof epoch_keys / sizeof epoch_keys[0])
+
+static struct naming epoch_naming(enum event_kind kind)
+{
+    for (size_t i = 0; i < EPOCH_KEYS; i++) {
+        if (epoch_keys[i].kind == kind) {
+            return (struct naming){epoch_keys[i].key, FORM_NUMBER};
+        }
+    }
+    return (struct naming){NULL, FORM_NUMBER};
+}
 
 static const char *origin_text(unsigned origin)
 {
@@ -196,8 +211,9 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
         add_value(ret, size, t, namings[e->kind].value2, "value2", e->value2);
     }
 
-    if (e->epoch != 0 && epoch_words[e->kind] == NULL && epoch_keys[e->kind] != NULL) {
-        text_add(ret, size, " %s=%u", epoch_keys[e->kind], e->epoch);
+    const char *epoch_key = epoch_naming(e->kind).name;
+    if (e->epoch != 0 && epoch_words[e->kind] == NULL && epoch_key != NULL) {
+        text_add(ret, size, " %s=%u", epoch_key, e->epoch);
     }
 
     text_add(ret, size, "%s%s", e->text[0] != '\0' ? " " : "", e->text);
@@ -280,7 +296,7 @@ static json_t *named_values(const struct topology *t, const struct event *e)
     json_t *named = json_object();
     set_value(named, t, namings[e->kind].value, e->value);
     set_value(named, t, namings[e->kind].value2, e->value2);
-    set_value(named, t, (struct naming){epoch_keys[e->kind], FORM_NUMBER}, e->epoch);
+    set_value(named, t, epoch_naming(e->kind), e->epoch);
     return named;
 }
 
@@ -365,9 +381,9 @@ json_t *event_text_keys(enum event_kind kind)
 #undef COLUMN
 
     add_value_keys(keys, kind, younger, EVENT_COUNT);
-    for (enum event_kind k = EVENT_NONE; k < EVENT_COUNT; k++) {
-        if (kind == EVENT_NONE || k == kind) {
-            add_key_once(keys, (struct naming){epoch_keys[k], FORM_NUMBER});
+    for (size_t i = 0; i < EPOCH_KEYS; i++) {
+        if (kind == EVENT_NONE || epoch_keys[i].kind == kind) {
+            add_key_once(keys, epoch_naming(epoch_keys[i].kind));
         }
     }
     return keys;
