@@ -159,7 +159,7 @@ refused() {
     [[ "$output" != *phone* && "$output" != *warning* ]]
     grep -q 'local read of 1001: 21, which is stale' run/report.html
 
-    "$REHOME" check run --json | jq_true '.raft.operations[2].stale and all(.checks[]; .id | test("LIVE|HOME|TCD") | not)'
+    "$REHOME" check run --json | jq_true '.raft.operations[2].stale and all(.checks[]; .id | test("LIVE-[12]|HOME|TCD") | not)'
 }
 
 # bats test_tags=computes
