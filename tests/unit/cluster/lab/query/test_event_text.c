@@ -130,7 +130,9 @@ TEST(test_event_text__no_name_hides_another_key)
                                        EVENT_FORWARD_ANSWERED,
                                        EVENT_FORWARD_READ_ANSWERED,
                                        EVENT_WRITE_DUE,
-                                       EVENT_READ_DUE};
+                                       EVENT_READ_DUE,
+                                       EVENT_RAFT_PROGRESS,
+                                       EVENT_RAFT_ASK};
     for (size_t i = 0; i < sizeof indexed / sizeof indexed[0]; i++) {
         named[indexed[i]]++;
     }
