@@ -24,8 +24,10 @@ print(*sys.argv[2:], "took", mib, "MiB", file=sys.stderr)
 sys.exit(code or mib > int(os.environ["MIB"]))' "$REHOME" "$@" >"$out"
 }
 
+# simulate OPTION...: a chaos run, with $WRITES writes a second if that is set.
 simulate() {
-    "$REHOME" chaos --backend sim --seed 3 --json --quiet "$@" >"$out.first"
+    "$REHOME" chaos --backend sim --seed 3 --print "$@" | sed "${WRITES:+s/^writes: .*/writes: $WRITES/}" >"$out.yaml"
+    "$REHOME" scenario run "$out.yaml" --backend sim --seed 3 --json --quiet >"$out.first"
     jq_true '.verdict == "pass"' "$out.first"
     db=$(jq -r .run "$out.first")/run.db
 }
@@ -47,7 +49,7 @@ looks() {
 
 # bats test_tags=computes
 @test "two million more events change neither the verdict, nor a look, nor their bounds, and a lost record is still found" {
-    simulate --topology small --duration 5m --rate 4
+    WRITES=5 simulate --topology small --duration 5m --rate 4
     run -1 in_pieces "$out.first"
     looks >"$out.looks"
 
