@@ -333,16 +333,17 @@ static void check_left_phone(const struct change *x, const struct msg_device_eve
     const uint32_t reason = e->reason;
     const struct opc_leg *leg = &x->was->leg;
     const struct opc_agent *agent = &x->is.agent;
-    const bool works = agent_id_some(leg->agent) && is_logged_in(agent) && !is_failure(reason);
+    const bool cut =
+        is_failure(reason) || (reason == REASON_NO_CALL && leg->inbound && leg->answer_us == 0);
+    const bool works = agent_id_some(leg->agent) && is_logged_in(agent) && !cut;
     const bool wraps = works && !is_idle(x->was->agent.state) && leg->inbound &&
                        leg->answer_us != 0 && x->was->agent.wrapping == 0;
     const bool routed = leg->call_type == TCD_TYPE_ROUTED ||
                         e->other.v >= topology_route_point(x->pg->topology, 0).v;
     const bool missed = reason == REASON_NO_ANSWER && routed && leg->inbound && leg->answer_us == 0;
 
-    audit_rule_always(
-        x->c, wraps != call_id_some(x->did->row.call) && x->did->row.partial == is_failure(reason),
-        "a leg that ended is not either wrapped up or recorded");
+    audit_rule_always(x->c, wraps != call_id_some(x->did->row.call) && x->did->row.partial == cut,
+                      "a leg that ended is not either wrapped up or recorded");
     if (leg->disposition != TCD_NONE && wraps) {
         audit_rule_always(x->c, x->is.wrapping.disposition == leg->disposition,
                           "a record forgets a transfer or conference");

@@ -361,7 +361,10 @@ static void left_phone(struct opc *o, struct opc_leg *leg, const struct msg_devi
 {
     const enum reason reason = (enum reason)e->reason;
     struct opc_agent *a = opc_agent_on(o, leg->device);
-    if (is_cut(reason)) {
+
+    /* A ring that vanished may have been answered, given up, or returned to the queue. */
+    const bool end_is_unknown = reason == REASON_NO_CALL && leg->inbound && leg->answer_us == 0;
+    if (is_cut(reason) || end_is_unknown) {
         cut(o, leg, reason);
         if (a != NULL && o->devices[a->info.device.v].legs == 0) {
             opc_agent_settle(o, a);

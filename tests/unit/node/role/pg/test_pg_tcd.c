@@ -485,6 +485,19 @@ TEST(test_pg_tcd__call_that_vanished_at_the_route_point_is_cut)
     pg_world_free(w);
 }
 
+/* The CTI Manager could not reach the phone's node while the ring ended. */
+TEST(test_pg_tcd__call_that_vanished_while_it_rang_is_cut)
+{
+    struct pg_world *w = ready();
+
+    pg_world_event(w, A, DEVICE_EVENT_RINGING, phone, CALL, REASON_NONE);
+    pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, phone, CALL, REASON_NO_CALL);
+    assert_true(only_row(w)->partial);
+    assert_int_equal(only_row(w)->fail_cause, REASON_NO_CALL);
+    assert_int_equal(w->agents[0].state, AGENT_STATE_READY);
+    pg_world_free(w);
+}
+
 TEST(test_pg_tcd__call_that_never_arrives_is_a_row_and_frees_the_agent)
 {
     struct pg_world *w = ready();
