@@ -71,10 +71,29 @@ static uint32_t times_in_call(const struct history *h, struct device_id phone, s
     return joins > 0 ? joins + returns : 0;
 }
 
+/* Whether the other side tracked the record's leg and wrote it too, so that this is a standby's
+ * copy. A side that was cut off may have completed the same phone's leg under a key of its own. */
+static bool copies_peer(const struct history *h, const struct event *written)
+{
+    bool tracked = false;
+    bool closed = false;
+
+    EVENTS_EACH (e, history_call_events(h, written->call)) {
+        const bool tracks = e->kind == EVENT_LEG_TRACKED;
+        const bool closes = e->kind == EVENT_TCD_WRITTEN;
+        if ((tracks || closes) && !proc_id_eq(e->proc, written->proc) &&
+            event_record_key(e) == event_record_key(written)) {
+            tracked = tracked || tracks;
+            closed = closed || closes;
+        }
+    }
+    return tracked && closed;
+}
+
 /* Whether the side has now completed more legs than the phone had, as when it tracked one twice. */
 static bool completes_too_many(const struct history *h, const struct event *written)
 {
-    if (event_tcd_written_partial(written)) {
+    if (event_tcd_written_partial(written) || copies_peer(h, written)) {
         return false;
     }
 
