@@ -1,5 +1,6 @@
 #include "cluster/command/raft_search.h"
 
+#include "cluster/chaos/random/scenario_shrink.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/search/search.h"
 #include "cluster/chaos/search/trial_shrink.h"
@@ -149,18 +150,12 @@ static bool has_failed(const struct trial_shrunk *found)
     return found->failure.check[0] != '\0';
 }
 
-static int say_that_it_passes(const struct raft_search_ask *ask)
-{
-    outcome_progress("it does not fail with seed %" PRIu64, ask->first);
-    return OUTCOME_DONE;
-}
-
 int raft_search_print(const struct raft_search_ask *ask, bool shrinks)
 {
     static struct trial_shrunk found;
     TRY(find_trial(ask, shrinks, &found));
     if (shrinks && !has_failed(&found)) {
-        return say_that_it_passes(ask);
+        return scenario_shrink_passes(ask->first, ask->json);
     }
 
     puts("# `rehome scenario run FILE --backend sim` plays it, and `rehome open --sim --scenario "
@@ -243,7 +238,7 @@ int raft_search_shrink(const struct raft_search_ask *ask)
     static struct trial_shrunk found;
     TRY(find_trial(ask, true, &found));
     if (!has_failed(&found)) {
-        return say_that_it_passes(ask);
+        return scenario_shrink_passes(ask->first, ask->json);
     }
 
     if (!ask->json) {

@@ -42,6 +42,11 @@ refused() {
     run -0 --separate-stderr "$REHOME" sim --raft --shrink 7 --print
     [ "$output" = "" ]
     [[ "$stderr" == *"it does not fail with seed 7"* ]]
+
+    for raft in --raft ""; do
+        run -0 --separate-stderr "$REHOME" sim $raft --shrink 7 --json
+        jq_true '. == {schema: 1, seed: 7, check: null}' <<<"$output"
+    done
 }
 
 @test "search: the options of whole sites are refused" {
@@ -64,6 +69,29 @@ refused() {
     jq_true '.raft.elections[0] | .candidate == "S1" and .step == 1 and .by == "step"' <<<"$output"
     jq_true '.raft.elections[-1] | .won and .step == 3 and .by == "timer"' <<<"$output"
     jq_true '[.raft.operations[] | [.outcome, .value]] == [["unknown", "21"], ["ok", "21"]]' <<<"$output"
+}
+
+@test "timed: what one step has caused is told in the order of time" {
+    file 'servers: 3' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S1}' \
+        '  - {at: 100ms, step: cut, sides: "S2 / S1,S3"}' \
+        '  - {at: 101ms, step: write, target: S1, value: 21}' \
+        '  - {at: 150ms, step: heal}' \
+        '  - {at: 150ms, step: time_out, target: S2}' \
+        '  - {at: 2s, step: read, target: S1}'
+    run -0 play
+    [[ "$output" == *"term 3  S2 loses"*"S1  steps down, as it meets term 3"*" wins with"*"read S1, at: 2s"* ]]
+}
+
+@test "timed: a write that commits only after a later step says so" {
+    file 'servers: 3' 'when:' \
+        '  - {at: 10ms, step: time_out, target: S1}' \
+        '  - {at: 100ms, step: cut, sides: "S1 / S2,S3"}' \
+        '  - {at: 101ms, step: write, target: S1, value: 21}' \
+        '  - {at: 160ms, step: heal}' \
+        '  - {at: 2s, step: read, target: S1}'
+    run -0 play
+    [[ "$output" == *"committed as entry"*"S1 answers only during the later step \`heal"* ]]
 }
 
 @test "timed: a step that cannot be done is left out, and the answer says why" {

@@ -286,6 +286,15 @@ static int print_least(const struct shrink *s, bool json)
     return OUTCOME_NO;
 }
 
+int scenario_shrink_passes(uint64_t seed, bool json)
+{
+    outcome_progress("it does not fail with seed %" PRIu64, seed);
+    if (json) {
+        table_json(json_pack("{s:i, s:I, s:n}", "schema", 1, "seed", (json_int_t)seed, "check"));
+    }
+    return OUTCOME_DONE;
+}
+
 /* -- The whole. -- */
 
 static void number_faults(struct shrink *s)
@@ -312,8 +321,7 @@ static int shrink(struct shrink *s, bool json)
     /* With a piece of no faults, the first try is the whole scenario. */
     tick_catch_interrupts();
     if (!any_fails(s, 1) && !tick_interrupted()) {
-        outcome_progress("it does not fail with seed %" PRIu64, s->seed);
-        return OUTCOME_DONE;
+        return scenario_shrink_passes(s->seed, json);
     }
 
     shrink_faults(s);

@@ -9,5 +9,7 @@
  * plays it. The rest of a file NAME.yaml is written beside it, as NAME.least.yaml. The result does
  * not depend on `jobs`. Returns an outcome: NO (it fails), or DONE (it does not). */
 int scenario_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json);
+/* Say that the seed has nothing to shrink; in JSON, "check" is null. Returns DONE. */
+int scenario_shrink_passes(uint64_t seed, bool json);
 
 #endif

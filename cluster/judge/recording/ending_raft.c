@@ -59,6 +59,20 @@ static void add_names(json_t *text, const struct topology *t, uint64_t nodes)
     }
 }
 
+/* A server that hung, or whose messages were held up, answers during a later step. */
+static void add_if_late(const struct telling *telling, struct proc_id server, int64_t asked_us,
+                        int64_t answered_us)
+{
+    const struct topology *t = telling->f->effects.state.topology;
+    const json_t *step = raft_steps_at(telling->steps, answered_us);
+    if (step != raft_steps_at(telling->steps, asked_us) &&
+        answered_us - asked_us > t->timers.raft_heartbeat.us) {
+        add_row(telling->rows, json_string(""),
+                json_sprintf("  %s answers only during the later step `%s`",
+                             topology_name(t, server), json_text_at(step, "text")));
+    }
+}
+
 /* -- Elections. -- */
 
 /* Whether too few have answered for it to matter how. */
@@ -97,19 +111,10 @@ static void add_silent(json_t *rows, const struct topology *t, const struct raft
     }
 }
 
-/* A server that hung, or whose request was delayed, answers during a later step. */
 static void add_latecomers(const struct telling *telling, const struct raft_story_election *e)
 {
-    const json_t *own = raft_steps_at(telling->steps, e->at_us);
     PROC_SET_EACH (id, e->answered) {
-        const json_t *step = raft_steps_at(telling->steps, e->answered_us[id.v]);
-        const struct topology_timers *timers = &telling->f->effects.state.topology->timers;
-        if (step != own && e->answered_us[id.v] - e->at_us > timers->raft_heartbeat.us) {
-            add_row(telling->rows, json_string(""),
-                    json_sprintf("  %s answers only during the later step `%s`",
-                                 topology_name(telling->f->effects.state.topology, id),
-                                 json_text_at(step, "text")));
-        }
+        add_if_late(telling, id, e->at_us, e->answered_us[id.v]);
     }
 }
 
@@ -210,29 +215,6 @@ static void add_election(const struct telling *telling, const struct raft_story_
     add_silent(rows, t, e);
 }
 
-static void add_elections(const struct telling *telling)
-{
-    const struct raft_story *s = telling->f->story;
-    bool told[RAFT_STORY_ELECTIONS_MAX] = {false};
-    for (uint32_t i = 0; i < s->elections_n; i++) {
-        if (!told[i] && is_within(telling, s->elections[i].at_us)) {
-            add_election(telling, &s->elections[i], join_repetitions(telling, i, told));
-        }
-    }
-}
-
-/* When the first election of the stretch began, or else its end. */
-static int64_t first_election_us(const struct telling *telling)
-{
-    const struct raft_story *s = telling->f->story;
-    for (uint32_t i = 0; i < s->elections_n; i++) {
-        if (is_within(telling, s->elections[i].at_us)) {
-            return s->elections[i].at_us;
-        }
-    }
-    return telling->until_us;
-}
-
 /* -- Leaders that step down, and snapshots. -- */
 
 static json_t *turn_text(const struct raft_story_turn *turn)
@@ -310,6 +292,9 @@ static void add_requests(const struct telling *telling)
 
         add_answer(text, r);
         add_row(telling->rows, json_string(topology_name(t, r->node)), text);
+        if (request_outcome(r) == REQUEST_SUCCEEDED) {
+            add_if_late(telling, r->node, r->asked_us, r->answered_us);
+        }
     }
 }
 
@@ -363,12 +348,12 @@ static void add_overwritten(json_t *text, const struct raft_story_overwritten *o
     }
 }
 
-static void add_losses(const struct telling *telling)
+static void add_losses(const struct telling *telling, int64_t from_us, int64_t until_us)
 {
     const struct topology *t = telling->f->effects.state.topology;
     const struct raft_story *s = telling->f->story;
     for (const struct raft_story_loss *l = s->losses; l < s->losses + s->losses_n; l++) {
-        if (!is_within(telling, l->at_us)) {
+        if (l->at_us < from_us || l->at_us >= until_us) {
             continue;
         }
 
@@ -401,17 +386,39 @@ static json_t *log_rows(const struct run_figures *f)
 
 /* -- The parts. -- */
 
+/* With `amid_turns`, each election follows the turns and losses that came before it. Returns the time from
+ * which those are still to be told. */
+static int64_t add_elections(const struct telling *telling, bool amid_turns)
+{
+    const struct raft_story *s = telling->f->story;
+    bool told[RAFT_STORY_ELECTIONS_MAX] = {false};
+    int64_t from_us = telling->from_us;
+
+    for (uint32_t i = 0; i < s->elections_n; i++) {
+        const struct raft_story_election *e = &s->elections[i];
+        if (told[i] || !is_within(telling, e->at_us)) {
+            continue;
+        }
+
+        if (amid_turns) {
+            add_turns(telling, from_us, e->at_us);
+            add_losses(telling, from_us, e->at_us);
+            from_us = e->at_us;
+        }
+        add_election(telling, e, join_repetitions(telling, i, told));
+    }
+    return from_us;
+}
+
 /* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
  * it caused nothing. */
 static void add_step(json_t *rows, struct telling stretch, const json_t *step_or_null)
 {
-    const int64_t election_us = first_election_us(&stretch);
     stretch.rows = json_array();
-    add_turns(&stretch, stretch.from_us, election_us);
-    add_elections(&stretch);
-    add_turns(&stretch, election_us, stretch.until_us);
+    const int64_t rest_us = add_elections(&stretch, true);
+    add_turns(&stretch, rest_us, stretch.until_us);
     add_requests(&stretch);
-    add_losses(&stretch);
+    add_losses(&stretch, rest_us, stretch.until_us);
 
     const json_int_t number = raft_steps_number(step_or_null);
     const char *text = json_text_at(step_or_null, "text");
@@ -462,7 +469,7 @@ static json_t *step_rows(const struct telling *whole)
 static void add_lists(json_t *parts, struct telling whole)
 {
     whole.rows = json_array();
-    add_elections(&whole);
+    (void)add_elections(&whole, false);
     if (json_array_size(whole.rows) == 0) {
         add_row(whole.rows, json_string(""), json_string("nobody stood"));
     }
