@@ -55,8 +55,8 @@ rehome_library(page
     PACKAGES jansson)
 target_link_libraries(rehome_page PUBLIC m)
 
-rehome_test(report USES page good_files)
-rehome_test(report_here USES page good_files)
-rehome_test(report_reasons USES page good_files)
+rehome_test(report USES good_report)
+rehome_test(report_here USES good_report)
+rehome_test(report_reasons USES good_report)
 
 set_source_files_properties(recording_judge.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")

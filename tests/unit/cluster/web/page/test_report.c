@@ -7,15 +7,13 @@
 #include "cluster/judge/recording/trimmed.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/recording_judge.h"
-#include "tests/unit/support/good_files.h"
+#include "tests/unit/support/good_report.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-static char dir[GOOD_PATH];
-static json_t *answer;
 static enum verdict verdict;
 static const json_t *missed; /* the scenario steps that timed out, if any */
 
@@ -25,42 +23,7 @@ static void judge_run(void)
                                                .title = "A subscriber & its phones",
                                                .seed = 7,
                                                .steps = missed};
-    good_run_finish();
-    good_files_folder(dir);
-    good_files_database(dir);
-    good_files_write(dir, 0, INT64_MAX);
-
-    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
-    /* A running cluster is collected repeatedly; the second call must add nothing. */
-    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-}
-
-static void tear_down(void)
-{
-    json_decref(answer);
-    history_free(&good);
-    good_files_remove(dir);
-}
-
-static char *read_report(void)
-{
-    char path[GOOD_PATH + 32];
-    snprintf(path, sizeof path, "%s/report.html", dir);
-    FILE *f = fopen(path, "r");
-    assert_non_null(f);
-    char *text = calloc(1, 1 << 20);
-    assert_non_null(text);
-    assert_true(fread(text, 1, (1 << 20) - 1, f) > 0);
-    fclose(f);
-    return text;
-}
-
-static int64_t number(const char *group, const char *key)
-{
-    const json_t *value = json_object_get(json_object_get(answer, group), key);
-    assert_true(json_is_integer(value));
-    return json_integer_value(value);
+    verdict = good_report_judge(&rehearsal);
 }
 
 TEST(test_report__the_json_of_a_good_run_has_its_verdict_and_figures)
@@ -69,28 +32,29 @@ TEST(test_report__the_json_of_a_good_run_has_its_verdict_and_figures)
     judge_run();
 
     assert_int_equal(verdict, VERDICT_PASS);
-    assert_int_equal(json_integer_value(json_object_get(answer, "schema")), 1);
-    assert_string_equal(json_string_value(json_object_get(answer, "scenario")), "subscriber-fails");
-    assert_string_equal(json_string_value(json_object_get(answer, "verdict")), "pass");
-    assert_int_equal(json_integer_value(json_object_get(answer, "seed")), 7);
+    assert_int_equal(json_integer_value(json_object_get(good_report_json, "schema")), 1);
+    assert_string_equal(json_string_value(json_object_get(good_report_json, "scenario")),
+                        "subscriber-fails");
+    assert_string_equal(json_string_value(json_object_get(good_report_json, "verdict")), "pass");
+    assert_int_equal(json_integer_value(json_object_get(good_report_json, "seed")), 7);
 
-    assert_int_equal(number("timings", "elect_ms"), 95);
-    assert_int_equal(number("timings", "last_rehome_ms"), 276);
-    assert_int_equal(number("devices", "lost"), 0);
-    assert_int_equal(number("devices", "kept_in_call"), 1);
-    assert_int_equal(number("calls", "preserved"), 2);
-    assert_int_equal(number("ledger", "calls"), 6);
-    assert_int_equal(number("ledger", "truncated"), 2);
-    assert_int_equal(json_array_size(json_object_get(json_object_get(answer, "ledger"), "wrong")),
-                     0);
+    assert_int_equal(good_report_number("timings", "elect_ms"), 95);
+    assert_int_equal(good_report_number("timings", "last_rehome_ms"), 276);
+    assert_int_equal(good_report_number("devices", "lost"), 0);
+    assert_int_equal(good_report_number("devices", "kept_in_call"), 1);
+    assert_int_equal(good_report_number("calls", "preserved"), 2);
+    assert_int_equal(good_report_number("ledger", "calls"), 6);
+    assert_int_equal(good_report_number("ledger", "truncated"), 2);
+    assert_int_equal(
+        json_array_size(json_object_get(json_object_get(good_report_json, "ledger"), "wrong")), 0);
 
-    const json_t *checks = json_object_get(answer, "checks");
+    const json_t *checks = json_object_get(good_report_json, "checks");
     assert_true(json_array_size(checks) > 16);
     const json_t *first = json_array_get(checks, 0);
     assert_string_equal(json_string_value(json_object_get(first, "id")), "REG-1");
     assert_true(json_is_string(json_object_get(first, "observed")));
 
-    tear_down();
+    good_report_end();
 }
 
 /* The sequence numbers restart in each incarnation, so they cannot order the stop and the start. */
@@ -116,7 +80,7 @@ TEST(test_report__a_process_that_restarts_within_one_microsecond_is_up)
 
     judge_run();
 
-    const json_t *checks = json_object_get(answer, "checks");
+    const json_t *checks = json_object_get(good_report_json, "checks");
     const char *live_verdict = NULL;
     for (size_t i = 0; i < json_array_size(checks); i++) {
         const json_t *check = json_array_get(checks, i);
@@ -126,7 +90,7 @@ TEST(test_report__a_process_that_restarts_within_one_microsecond_is_up)
     }
     assert_string_equal(live_verdict, "pass");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__the_page_has_no_scripts_or_external_resources)
@@ -136,14 +100,14 @@ TEST(test_report__the_page_has_no_scripts_or_external_resources)
     good_run_make();
     judge_run();
 
-    char *text = read_report();
+    char *text = good_report_html();
     for (size_t i = 0; i < sizeof never / sizeof never[0]; i++) {
         assert_null(strstr(text, never[i]));
     }
     assert_non_null(strstr(text, "</html>"));
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__the_page_shows_every_check_the_fault_and_the_records)
@@ -151,8 +115,8 @@ TEST(test_report__the_page_shows_every_check_the_fault_and_the_records)
     good_run_make();
     judge_run();
 
-    char *text = read_report();
-    const json_t *checks = json_object_get(answer, "checks");
+    char *text = good_report_html();
+    const json_t *checks = json_object_get(good_report_json, "checks");
     for (size_t i = 0; i < json_array_size(checks); i++) {
         const json_t *check = json_array_get(checks, i);
         assert_non_null(strstr(text, json_string_value(json_object_get(check, "id"))));
@@ -163,7 +127,7 @@ TEST(test_report__the_page_shows_every_check_the_fault_and_the_records)
     assert_non_null(strstr(text, "9001 (partial)"));
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 /* The y coordinate of a label in the chart of the whole run; its x goes to `ret_x`. */
@@ -192,7 +156,7 @@ TEST(test_report__timeline_labels_do_not_overlap)
     good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", GOOD_FAULT + 900 * GOOD_MS);
     judge_run();
 
-    char *text = read_report();
+    char *text = good_report_html();
     int high = label_at(text, "sub1: crash", &x[0]);
     int middle = label_at(text, "sub2: crash", &x[1]);
     int low = label_at(text, "pub: hang", &x[2]);
@@ -202,7 +166,7 @@ TEST(test_report__timeline_labels_do_not_overlap)
     assert_non_null(strstr(text, "<h1>A subscriber &amp; its phones</h1>"));
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 /* Both faults are near the right edge, where a text is left of its line. */
@@ -215,14 +179,14 @@ TEST(test_report__the_first_fault_always_has_a_label)
     good_run_event(EVENT_RAFT_SNAPSHOT, GOOD_PUB, GOOD_END);
     judge_run();
 
-    char *text = read_report();
+    char *text = good_report_html();
     label_at(text, "sub1: crash", &x);
     assert_true(x > 800);
     label_at(text, "sub2: crash", &x);
     assert_true(x > 900);
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__verdict_tiles_timeline_and_anatomy_come_first)
@@ -234,14 +198,14 @@ TEST(test_report__verdict_tiles_timeline_and_anatomy_come_first)
     good_run_add_details();
     judge_run();
 
-    char *text = read_report();
+    char *text = good_report_html();
     const char *at = text;
     for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
         at = strstr(at, order[i]);
         assert_non_null(at);
     }
 
-    tear_down();
+    good_report_end();
     free(text);
 }
 
@@ -250,7 +214,7 @@ TEST(test_report__the_anatomy_shows_the_time_of_the_election)
     good_run_make();
     judge_run();
 
-    char *text = read_report();
+    char *text = good_report_html();
     const char *elected =
         strstr(text, "<dt>the registry has a new leader<dd class=track><i style=\"left:");
     assert_non_null(elected);
@@ -258,14 +222,14 @@ TEST(test_report__the_anatomy_shows_the_time_of_the_election)
     assert_non_null(when);
     assert_true(when < strstr(elected, "<dt>the first phone"));
 
-    tear_down();
+    good_report_end();
     free(text);
 }
 
 /* Whether the report has `wanted` between the first `from` and the next `until`. */
 static bool part_has(const char *from, const char *until, const char *wanted)
 {
-    char *text = read_report();
+    char *text = good_report_html();
     const char *part = strstr(text, from);
     assert_non_null(part);
     const char *end = strstr(part, until);
@@ -292,7 +256,7 @@ TEST(test_report__a_second_fault_has_its_own_anatomy_and_may_never_end)
     assert_true(part_has("id=anatomy-2", "</article>", "<dd class=done>123 ms"));
     assert_true(part_has("id=anatomy-2", "</article>", "in place<dd class=\"track overdue"));
     assert_true(part_has("\"tile fail\"><h2>Phones", "</div>", "still out<dd>22"));
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_legend_lists_what_its_chart_draws)
@@ -306,7 +270,7 @@ TEST(test_report__a_legend_lists_what_its_chart_draws)
     assert_true(part_has("Which nodes", "</section>", "</i>end of a fault<"));
     assert_false(part_has("close up", "</section>", "</i>end of a fault<"));
     assert_false(part_has("id=ledger", "</section>", "</i>0 "));
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_stall_of_the_machine_is_not_drawn_as_a_fault)
@@ -325,12 +289,12 @@ TEST(test_report__a_stall_of_the_machine_is_not_drawn_as_a_fault)
     assert_false(part_has("<h2>Processes", "</section>", "hang"));
     assert_true(part_has("<h2>Processes", "</section>", "the machine stalled for 1.50 s"));
     assert_true(part_has("Key moments", "</section>", "pub<td>the process stands still"));
-    tear_down();
+    good_report_end();
 }
 
 static const char *summary(void)
 {
-    return json_string_value(json_object_get(answer, "summary"));
+    return json_string_value(json_object_get(good_report_json, "summary"));
 }
 
 TEST(test_report__the_summary_states_the_fault_and_its_effects)
@@ -347,12 +311,12 @@ TEST(test_report__the_summary_states_the_fault_and_its_effects)
         "were logged out. For 3.00 s no caller reached an agent. 2 call records were cut short. "
         "1 leg that no surviving PG side saw has no record; no other call record is missing or "
         "duplicated.");
-    assert_int_equal(number("timings", "phones_out_ms"), 276);
-    assert_int_equal(number("agents", "longest_out_ms"), 3000);
+    assert_int_equal(good_report_number("timings", "phones_out_ms"), 276);
+    assert_int_equal(good_report_number("agents", "longest_out_ms"), 3000);
 
-    char *text = read_report();
+    char *text = good_report_html();
     assert_non_null(strstr(text, summary()));
-    tear_down();
+    good_report_end();
     free(text);
 }
 
@@ -368,18 +332,18 @@ TEST(test_report__a_missed_scenario_step_decides_the_verdict)
         json_decref(steps);
 
         assert_int_equal(verdict, unjudged ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
-        const json_t *checks = json_object_get(answer, "checks");
+        const json_t *checks = json_object_get(good_report_json, "checks");
         const json_t *last = json_array_get(checks, json_array_size(checks) - 1);
         assert_string_equal(json_string_value(json_object_get(last, "id")), "STEP");
         assert_true(json_is_true(json_object_get(last, "decides")));
 
-        tear_down();
+        good_report_end();
     }
 }
 
 static const char *first_reason(const char *key)
 {
-    const json_t *reasons = json_object_get(json_object_get(answer, "ending"), "reasons");
+    const json_t *reasons = json_object_get(json_object_get(good_report_json, "ending"), "reasons");
     return json_text_at(json_array_get(reasons, 0), key);
 }
 
@@ -401,7 +365,7 @@ TEST(test_report__a_failure_that_only_the_simulation_saw_fails_its_recorded_run)
     assert_int_equal(verdict, VERDICT_FAIL);
     assert_string_equal(first_reason("check"), "STATE-SIM");
     assert_non_null(strstr(first_reason("text"), "a call leaks"));
-    tear_down();
+    good_report_end();
 }
 
 /* The verdict of a run with an impossible step, in which one check failed. */
@@ -443,7 +407,7 @@ TEST(test_report__an_overloaded_machine_is_named_before_the_step_that_it_delayed
     assert_ptr_equal(strstr(first_reason("text"), "This machine was overloaded"),
                      first_reason("text"));
     assert_non_null(strstr(first_reason("advice"), "less busy"));
-    tear_down();
+    good_report_end();
 }
 
 /* Judge the good run with a step that waited from 50 to 60 s in vain, and a standstill in it. */
@@ -468,18 +432,18 @@ static enum verdict verdict_after_standstill(int64_t still_ms, int64_t until_ms)
 TEST(test_report__a_step_that_timed_out_while_the_machine_stood_still_is_inconclusive)
 {
     assert_int_equal(verdict_after_standstill(3000, 55000), VERDICT_INCONCLUSIVE);
-    char *text = read_report();
+    char *text = good_report_html();
     assert_non_null(strstr(text, "this machine stood still for 3.0 s of that time"));
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_short_or_an_earlier_standstill_excuses_no_step)
 {
     assert_int_equal(verdict_after_standstill(2000, 55000), VERDICT_FAIL);
-    tear_down();
+    good_report_end();
     assert_int_equal(verdict_after_standstill(3000, 50000), VERDICT_FAIL);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_step_whose_command_got_no_processor_is_inconclusive)
@@ -495,7 +459,7 @@ TEST(test_report__a_step_whose_command_got_no_processor_is_inconclusive)
         json_decref(steps);
 
         assert_int_equal(verdict, seconds == 3 ? VERDICT_INCONCLUSIVE : VERDICT_FAIL);
-        tear_down();
+        good_report_end();
     }
 }
 
@@ -512,7 +476,7 @@ static enum verdict verdict_on_bound(int64_t from_us, int64_t still_ms)
     judge_run();
     missed = NULL;
     json_decref(steps);
-    tear_down();
+    good_report_end();
     return verdict;
 }
 
@@ -530,12 +494,12 @@ TEST(test_report__a_lost_call_record_fails_the_run)
     judge_run();
 
     assert_int_equal(verdict, VERDICT_FAIL);
-    char *text = read_report();
+    char *text = good_report_html();
     assert_non_null(strstr(text, "banner fail"));
-    assert_int_equal(number("ledger", "lost"), 1);
+    assert_int_equal(good_report_number("ledger", "lost"), 1);
     assert_non_null(strstr(summary(), "1 call record is missing, duplicated or wrong."));
 
-    const json_t *list = json_object_get(json_object_get(answer, "ledger"), "wrong");
+    const json_t *list = json_object_get(json_object_get(good_report_json, "ledger"), "wrong");
     assert_int_equal(json_array_size(list), 1);
     const json_t *wrong = json_array_get(list, 0);
     const struct history_leg *leg = &good_legs[GOOD_LEG_DONE];
@@ -548,7 +512,7 @@ TEST(test_report__a_lost_call_record_fails_the_run)
     assert_int_equal(json_array_size(json_object_get(wrong, "recovery_keys")), 0);
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed)
@@ -556,31 +520,18 @@ TEST(test_report__the_ledger_is_inconclusive_if_the_fleet_was_killed)
     good_run_make();
     judge_run();
 
-    const json_t *ledger = json_object_get(answer, "ledger");
+    const json_t *ledger = json_object_get(good_report_json, "ledger");
     assert_true(json_is_null(json_object_get(ledger, "inconclusive")));
-    tear_down();
+    good_report_end();
 
     good_run_make();
     good_run_fault(EVENT_FAULT, GOOD_FLEET, "crash", GOOD_FAULT + GOOD_MS);
     judge_run();
 
-    ledger = json_object_get(answer, "ledger");
+    ledger = json_object_get(good_report_json, "ledger");
     assert_string_equal(json_string_value(json_object_get(ledger, "inconclusive")),
                         "the fleet was killed, and it is the only witness");
-    tear_down();
-}
-
-/* The verdict of a check in the JSON of the last judged run. */
-static const char *verdict_of(const char *id)
-{
-    const json_t *checks = json_object_get(answer, "checks");
-    for (size_t i = 0; i < json_array_size(checks); i++) {
-        const json_t *check = json_array_get(checks, i);
-        if (strcmp(json_string_value(json_object_get(check, "id")), id) == 0) {
-            return json_string_value(json_object_get(check, "verdict"));
-        }
-    }
-    return "";
+    good_report_end();
 }
 
 TEST(test_report__events_after_the_end_of_a_run_are_not_judged)
@@ -592,15 +543,17 @@ TEST(test_report__events_after_the_end_of_a_run_are_not_judged)
     }
 
     judge_run();
-    assert_string_equal(verdict_of("LIVE-1"), "fail");
+    assert_string_equal(good_report_check("LIVE-1"), "fail");
 
-    json_decref(answer);
-    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_string_equal(verdict_of("LIVE-1"), "pass");
+    json_decref(good_report_json);
+    assert_int_equal(recording_limit(good_report_dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(
+        recording_judge(good_report_dir, &good_topology, NULL, NULL, &verdict, &good_report_json),
+        ERR_OK);
+    assert_string_equal(good_report_check("LIVE-1"), "pass");
     assert_int_equal(verdict, VERDICT_PASS);
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__an_open_call_counts_without_a_line_in_the_call_log)
@@ -615,15 +568,18 @@ TEST(test_report__an_open_call_counts_without_a_line_in_the_call_log)
     good_legs[GOOD_LEG_KEPT] = good_legs[--good.legs_n]; /* the fleet has not written it yet */
 
     judge_run();
-    json_decref(answer);
+    json_decref(good_report_json);
 
     int64_t bound = good_topology.timers.home_bound.us;
     assert_true(GOOD_FAULT + bound < kept.end_us - GOOD_MS);
-    assert_int_equal(recording_limit(dir, &good_topology, 0, kept.end_us - GOOD_MS), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_string_equal(verdict_of("HOME-1"), "pass");
+    assert_int_equal(recording_limit(good_report_dir, &good_topology, 0, kept.end_us - GOOD_MS),
+                     ERR_OK);
+    assert_int_equal(
+        recording_judge(good_report_dir, &good_topology, NULL, NULL, &verdict, &good_report_json),
+        ERR_OK);
+    assert_string_equal(good_report_check("HOME-1"), "pass");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_kill_by_another_tool_is_judged_as_a_fault)
@@ -635,13 +591,13 @@ TEST(test_report__a_kill_by_another_tool_is_judged_as_a_fault)
     fault->proc = GOOD_PUB;
 
     judge_run();
-    assert_string_equal(verdict_of("TCD-1"), "pass");
-    assert_string_equal(verdict_of("HOME-1"), "pass");
-    assert_string_equal(verdict_of("HOME-2"), "pass");
-    assert_string_equal(verdict_of("PG-2"), "pass");
-    assert_string_equal(verdict_of("PROC-1"), "fail");
+    assert_string_equal(good_report_check("TCD-1"), "pass");
+    assert_string_equal(good_report_check("HOME-1"), "pass");
+    assert_string_equal(good_report_check("HOME-2"), "pass");
+    assert_string_equal(good_report_check("PG-2"), "pass");
+    assert_string_equal(good_report_check("PROC-1"), "fail");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__events_before_the_start_of_a_run_are_not_judged)
@@ -649,18 +605,20 @@ TEST(test_report__events_before_the_start_of_a_run_are_not_judged)
     good_run_make();
     judge_run();
 
-    assert_true(number("devices", "moved") > 0);
-    assert_true(number("ledger", "calls") > 0);
+    assert_true(good_report_number("devices", "moved") > 0);
+    assert_true(good_report_number("ledger", "calls") > 0);
 
-    json_decref(answer);
+    json_decref(good_report_json);
     int64_t from_us = GOOD_END + GOOD_MS; /* the cluster was started again then */
-    assert_int_equal(recording_limit(dir, &good_topology, from_us, INT64_MAX), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_int_equal(number("devices", "moved"), 0);
-    assert_int_equal(number("ledger", "calls"), 0);
-    assert_string_equal(verdict_of("LIVE-1"), "inconclusive");
+    assert_int_equal(recording_limit(good_report_dir, &good_topology, from_us, INT64_MAX), ERR_OK);
+    assert_int_equal(
+        recording_judge(good_report_dir, &good_topology, NULL, NULL, &verdict, &good_report_json),
+        ERR_OK);
+    assert_int_equal(good_report_number("devices", "moved"), 0);
+    assert_int_equal(good_report_number("ledger", "calls"), 0);
+    assert_string_equal(good_report_check("LIVE-1"), "inconclusive");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged)
@@ -670,14 +628,17 @@ TEST(test_report__the_media_gap_of_a_leg_that_outlasts_the_run_is_not_judged)
     leg->gap_us = 2000 * GOOD_MS;
 
     judge_run();
-    assert_string_equal(verdict_of("CALL-1"), "fail");
+    assert_string_equal(good_report_check("CALL-1"), "fail");
 
-    json_decref(answer);
-    assert_int_equal(recording_limit(dir, &good_topology, 0, leg->end_us - GOOD_MS), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_string_equal(verdict_of("CALL-1"), "pass");
+    json_decref(good_report_json);
+    assert_int_equal(recording_limit(good_report_dir, &good_topology, 0, leg->end_us - GOOD_MS),
+                     ERR_OK);
+    assert_int_equal(
+        recording_judge(good_report_dir, &good_topology, NULL, NULL, &verdict, &good_report_json),
+        ERR_OK);
+    assert_string_equal(good_report_check("CALL-1"), "pass");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report)
@@ -689,12 +650,13 @@ TEST(test_report__a_run_without_events_is_inconclusive_and_still_has_a_report)
 
     judge_run();
     assert_int_equal(verdict, VERDICT_INCONCLUSIVE);
-    assert_true(json_is_null(json_object_get(json_object_get(answer, "timings"), "elect_ms")));
-    char *text = read_report();
+    assert_true(
+        json_is_null(json_object_get(json_object_get(good_report_json, "timings"), "elect_ms")));
+    char *text = good_report_html();
     assert_non_null(strstr(text, "banner inconclusive"));
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__html_characters_in_text_are_escaped)
@@ -731,14 +693,14 @@ TEST(test_report__the_page_stays_small_with_600_faults)
     }
 
     judge_run();
-    char *text = read_report();
+    char *text = good_report_html();
     assert_true(strlen(text) < 200000);
     assert_non_null(strstr(text, "disk_slow and "));
     assert_non_null(strstr(text, "the 8 of 601 faults"));
     assert_non_null(strstr(text, " more like these."));
 
     free(text);
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks)
@@ -748,15 +710,17 @@ TEST(test_report__a_run_with_an_end_keeps_the_errors_of_its_clocks)
     good_run_find(EVENT_REGISTERED, GOOD_FLEET, GOOD_FAULT)->at.us -= 5 * GOOD_MS;
 
     judge_run();
-    assert_string_equal(verdict_of("REG-1"), "fail");
+    assert_string_equal(good_report_check("REG-1"), "fail");
 
-    json_decref(answer);
-    assert_int_equal(run_clock_store(dir, &good_topology, &clocks), ERR_OK);
-    assert_int_equal(recording_limit(dir, &good_topology, 0, GOOD_END), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_string_equal(verdict_of("REG-1"), "pass");
+    json_decref(good_report_json);
+    assert_int_equal(run_clock_store(good_report_dir, &good_topology, &clocks), ERR_OK);
+    assert_int_equal(recording_limit(good_report_dir, &good_topology, 0, GOOD_END), ERR_OK);
+    assert_int_equal(
+        recording_judge(good_report_dir, &good_topology, NULL, NULL, &verdict, &good_report_json),
+        ERR_OK);
+    assert_string_equal(good_report_check("REG-1"), "pass");
 
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report__a_trim_does_not_change_the_error_of_a_clock)

@@ -1,44 +1,24 @@
 /* The reasons with which a red run ends: their order, their evidence and their advice. */
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/recording.h"
-#include "cluster/web/page/recording_judge.h"
-#include "tests/unit/support/good_files.h"
+#include "tests/unit/support/good_report.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>
 #include <string.h>
-
-static char dir[GOOD_PATH];
-static json_t *answer;
 
 static void judge_with(const char *steps_text)
 {
     json_t *steps = json_loads(steps_text, 0, NULL);
     const struct runfile_scenario rehearsal = {
         .scenario = "subscriber-fails", .title = "", .steps = steps};
-    enum verdict verdict = VERDICT_INCONCLUSIVE;
-    good_run_finish();
-    good_files_folder(dir);
-    good_files_database(dir);
-    good_files_write(dir, 0, INT64_MAX);
-
-    assert_int_equal(recording_collect(dir, dir, &good_topology, &rehearsal), ERR_OK);
-    assert_int_equal(recording_judge(dir, &good_topology, NULL, NULL, &verdict, &answer), ERR_OK);
-    assert_int_equal(verdict, VERDICT_FAIL);
+    assert_int_equal(good_report_judge(&rehearsal), VERDICT_FAIL);
     json_decref(steps);
 }
 
 static const char *reason(size_t nth, const char *key)
 {
-    const json_t *reasons = json_object_get(json_object_get(answer, "ending"), "reasons");
+    const json_t *reasons = json_object_get(json_object_get(good_report_json, "ending"), "reasons");
     return json_text_at(json_array_get(reasons, nth), key);
-}
-
-static void tear_down(void)
-{
-    json_decref(answer);
-    history_free(&good);
-    good_files_remove(dir);
 }
 
 TEST(test_report_reasons__a_failure_of_the_audit_leads_to_the_events_of_its_process)
@@ -51,7 +31,7 @@ TEST(test_report_reasons__a_failure_of_the_audit_leads_to_the_events_of_its_proc
     judge_with(steps);
 
     assert_non_null(strstr(reason(0, "command"), "--node sub1 --at 1.501s"));
-    tear_down();
+    good_report_end();
 }
 
 TEST(test_report_reasons__a_failure_of_raft_comes_before_an_earlier_one_of_the_phones)
@@ -63,7 +43,7 @@ TEST(test_report_reasons__a_failure_of_raft_comes_before_an_earlier_one_of_the_p
 
     assert_string_equal(reason(0, "check"), "RAFT-3");
     assert_string_equal(reason(1, "check"), "REG-1");
-    tear_down();
+    good_report_end();
 }
 
 /* The command logs the heal of a removal only when the node is a member again. */
@@ -78,6 +58,6 @@ TEST(test_report_reasons__a_member_that_never_returns_is_not_blamed_on_an_unheal
 
         assert_string_equal(reason(0, "check"), "LIVE-1");
         assert_int_equal(strstr(reason(0, "advice"), "never undone") != NULL, i);
-        tear_down();
+        good_report_end();
     }
 }
