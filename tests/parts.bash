@@ -3,6 +3,8 @@
 #
 # shellcheck disable=SC2154 # the variables of ./check and tests/steps.bash
 
+shopt -s extglob
+
 jobs=$(nproc)
 
 # Some parts have a longer form.
@@ -43,7 +45,7 @@ ctest_over() {
 }
 
 # These take as much processor time as all other unit tests, and each of their modules has a shorter test.
-slowest='^test_(damage__the_judges_catch_99|pieces__also|trim__nor)'
+slowest='^test_(admission__nodes|damage__the_judges_catch_99|pieces__also|trim__(nor|cuts|every))'
 # The others wait for two thirds of their time.
 unit_tests() { build_unit_tests && ctest_over release unit $((3 * jobs)) --exclude-regex "$slowest"; }
 slow_unit_tests() { build_unit_tests && ctest_over release slow-unit "$jobs" --tests-regex "$slowest"; }
@@ -58,11 +60,13 @@ seeded_tests() {
     ctest_over dev seeded "$jobs" --tests-regex "$seeded" "${but[@]}"
 }
 
-# bats_over FOLDER JOBS TAGS...: the tests that match one of the lists of TAGS. The tests of one file may share a cluster.
+# bats_over FILES JOBS TAGS...: the tests that match one of the lists of TAGS. FILES are folders or patterns, in the order in which
+# they start. The tests of one file may share a cluster.
 bats_over() {
     local tests status good bad left tags filters=()
     for tags in "${@:3}"; do filters+=(--filter-tags "$tags"); done
-    tests=$(bats --formatter tap --timing "${filters[@]}" --jobs "$2" --no-parallelize-within-files --recursive "$1")
+    # shellcheck disable=SC2086 # patterns
+    tests=$(bats --formatter tap --timing "${filters[@]}" --jobs "$2" --no-parallelize-within-files --recursive $1)
     status=$?
     echo "$tests"
     left=$(grep -c '^ok .* # skip' <<<"$tests")
@@ -73,8 +77,10 @@ bats_over() {
 }
 
 # Tests of real processes mostly wait. Those with the tag `computes` have no deadline, and fill the gaps. The tag `full`
-# takes a slow test out of a file that has the tag `main`.
-main_tests() { bats_over tests/command $((2 * jobs)) 'main,!full,!long,!docs,!no-program'; }
+# takes a slow test out of a file that has the tag `main`. released.bats takes longest, so it starts first.
+main_tests() {
+    bats_over 'tests/command/released.bats tests/command/!(released).bats' $((2 * jobs)) 'main,!full,!long,!docs,!no-program'
+}
 command_tests() { bats_over tests/command $((jobs + 1)) {'!main',full}',!long,!docs,!computes,!no-program'; }
 computing_tests() { bats_over tests/command "$jobs" '!main,!long,!docs,computes,!no-program'; }
 long_tests() { bats_over tests/command "$jobs" 'long,!longest,!docs,!no-program'; }
