@@ -60,7 +60,7 @@ OF_CLUSTER = [
 ]  # fmt: skip
 # Each of these depends on those before it, so they run once, and always all.
 IN_ORDER = [
-    "traffic off", "agent 5001 logout", "config set fallback=graceful", "raft snapshot", "raft transfer follower",
+    "agent 5001 logout", "config set fallback=graceful", "raft snapshot", "raft transfer follower",
     "raft backup BACKUP", "kill pub", "start pub", "clock pub --skew +1s", "heal", "down",
 ]  # fmt: skip
 
@@ -287,9 +287,15 @@ def time_cluster(table: Table, builds: list[Build], phones: int) -> None:
 
     with timed_page(table, builds, "", [*PAGE, "/metrics"]) as servers:
         table.repeat("GET /api/v1/frames: 25", requests(servers, Server.listen, "/api/v1/frames", 25))
-        table.repeat("GET /api/v1/events: 5 a phone", requests(servers, Server.listen, "/api/v1/events?after=0", 5 * phones))
         for line in POSTED_OF_CLUSTER:
             table.repeat(f"POST commands: {line}", requests(servers, Server.run_command, line.split()))
+
+        # Under traffic the server also follows the cluster while it sends. Ten times the events take ten times as long, at ten
+        # times the rate, so that share of the figure would grow a hundredfold.
+        table.once("traffic off", commands(builds, "traffic off"))
+        for server in servers:
+            server.read_all("")
+        table.repeat("GET /api/v1/events: 5 a phone", requests(servers, Server.listen, "/api/v1/events?after=0", 5 * phones))
 
     for line in IN_ORDER:
         table.once(line, commands(builds, line, BACKUP="~/backup"))
