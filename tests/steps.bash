@@ -125,20 +125,29 @@ steps_lane() { # TABLE GROUP LANE
     awk -v group="$2" -v lane="$3" 'index("," $2 ",", "," group ",") && $3 == lane' <<<"$1"
 }
 
+steps_run_idly() { # TABLE GROUP LANE
+    idly
+    each run "$(steps_lane "$@")"
+}
+
 steps_run_group() { # TABLE GROUP
-    local lane queues=()
-    for lane in computes single; do
-        (
-            idly
-            each run "$(steps_lane "$@" "$lane")"
-        ) &
-        queues+=($!)
-    done
+    local lane also computes single fills
+    each run "$(steps_lane "$@" also)" &
+    also=$!
+    steps_run_idly "$@" computes &
+    computes=$!
+    steps_run_idly "$@" single &
+    single=$!
+    tail --pid "$computes" --sleep-interval 0.1 --follow /dev/null && steps_run_idly "$@" fills &
+    fills=$!
 
     each step "$(steps_lane "$@" waits)"
-    wait "${queues[@]}"
-    each tell "$(steps_lane "$@" computes && steps_lane "$@" single)"
+    wait "$also" "$computes" "$single"
+    for lane in also computes single; do each tell "$(steps_lane "$@" "$lane")"; done
+
     each step "$(steps_lane "$@" alone)"
+    wait "$fills"
+    each tell "$(steps_lane "$@" fills)"
 }
 
 finish() {

@@ -17,6 +17,10 @@ parts='
   first   main       waits     check  part first
   beside  main       computes  check  part beside
   other   full,long  waits     full   part other
+  search  slow       fills     check  part search
+  second  slow       also      check  part second
+  front   slow       waits     check  part front
+  ending  slow       alone     check  part ending
   rare    name       -         long   part rare
 '
 part() { . "./$1"; echo "$1" >>ran; }
@@ -27,7 +31,7 @@ for name in $2; do steps_run_named "$parts" "$name"; done
 for group in $1; do steps_run_group "$parts" "$group"; done
 finish
 END
-    echo 'echo "2 passed, 0 failed"' | tee first beside last other >rare
+    echo 'echo "2 passed, 0 failed"' | tee first beside last other search second front ending >rare
 }
 
 ran() { [ "$(paste -sd ' ' ran)" = "$1" ]; }
@@ -41,6 +45,16 @@ ran() { [ "$(paste -sd ' ' ran)" = "$1" ]; }
     ran "first beside last"
     [ "${lines[0]}" = "needs check" ]
     [ "${lines[-1]}" = "6 passed, 0 failed, 0 skipped" ]
+}
+
+@test "the parts that need the machine alone wait for the second queue, and not for a search, whose failure still counts" {
+    after() { echo "timeout 60 sh -c 'until grep -qs $1 ran; do sleep 0.01; done'"; }
+    after front >>second
+    { after ending && echo 'echo "0 passed, 1 failed"'; } >search
+
+    run -1 bash check slow ""
+    ran "front second ending search"
+    [ "${lines[-1]}" = "6 passed, 1 failed, 0 skipped" ]
 }
 
 @test "a part that fails in the background fails the run, and the others still run" {
@@ -71,8 +85,8 @@ ran() { [ "$(paste -sd ' ' ran)" = "$1" ]; }
 }
 
 @test "a wrong name of a part is refused before anything runs" {
-    run -64 bash check "" "first second"
-    [[ "$output" == *"no part second."*"last first beside other rare"* ]]
+    run -64 bash check "" "first third"
+    [[ "$output" == *"no part third."*"last first beside other search second front ending rare"* ]]
     [ ! -e ran ]
 }
 
