@@ -6,7 +6,7 @@ times the small one. The builds take turns, and each figure is the least of its 
 peak memory. A command's memory is at least that of this script, which starts it. A route's figures are those of the server,
 with the time of the commands that it ran. A mark after a row is shown, but is not an error.
 
-    tests/bench/commands.py ../rehome-1.5.0 --only 'events|status' --rounds 1
+    tests/bench/commands.py ../last-release --only 'events|status' --rounds 1
 """
 import argparse
 import json
