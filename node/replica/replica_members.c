@@ -187,6 +187,11 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
     const char *lack = members_change_problem(r->config.topology, now, node, wanted);
     const uint64_t heard = replica_progress_heard(r);
 
+    /* A leader that was deposed behind a cut would call a node a voter that its successor has
+     * removed. */
+    if (current == wanted && !members_majority(now, heard)) {
+        return with_reason(ret_why, REASON_BUSY, "the leader hears no majority");
+    }
     if (current == wanted) {
         return with_reason(ret_why, REASON_NONE, "");
     }

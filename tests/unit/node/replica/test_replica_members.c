@@ -1,5 +1,8 @@
 /* Membership changes, including the cases that libraft gets wrong without our workarounds. */
 #include "node/replica/replica_members.h"
+
+#include "node/base/proc_set.h"
+#include "node/replica/replica_progress.h"
 #include "tests/unit/support/sim_cluster.h"
 #include "tests/unit/unit.h"
 
@@ -78,6 +81,27 @@ TEST(test_replica_members__a_change_that_would_stop_the_cluster_is_refused)
     assert_int_equal(seen_by(c, 0, 2), MEMBERSHIP_STANDBY);
 
     sim_cluster_write(c, 1);
+    sim_cluster_free(c);
+}
+
+TEST(test_replica_members__a_leader_that_hears_nobody_does_not_call_a_change_done)
+{
+    struct sim_cluster *c = cluster(3);
+    struct replica *old = c->nodes[0].replica;
+    const char *why = NULL;
+    assert_int_equal(replica_members_step(old, c->nodes[2].id, MEMBERSHIP_VOTER, &why),
+                     REASON_NONE);
+
+    sim_cluster_cut(c, 0, 1, true);
+    sim_cluster_cut(c, 0, 2, true);
+    while (replica_progress_heard(old) != proc_set_of(c->nodes[0].id)) {
+        sim_cluster_run(c, 1);
+    }
+
+    /* By now the others may have elected a leader, and that one may have removed the node. */
+    assert_int_equal(old->raft.state, RAFT_LEADER);
+    assert_int_equal(replica_members_step(old, c->nodes[2].id, MEMBERSHIP_VOTER, &why),
+                     REASON_BUSY);
     sim_cluster_free(c);
 }
 
