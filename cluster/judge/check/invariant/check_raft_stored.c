@@ -139,7 +139,7 @@ static struct members voters_at(const struct history *h, const struct event *e)
 static bool judge_commit(const struct commit *c, struct check_result *ret)
 {
     const struct history *h = c->h;
-    const struct disks d = disks_of(c, design_kind(h->topology, PROC_NODE));
+    const struct disks d = disks_of(c, design_nodes(h->topology));
     struct members members = {0};
     bool proven = false;
     bool possible = false;

@@ -145,7 +145,7 @@ static int64_t due_us(const struct requests *all, const struct request *r)
 static bool is_whole(const struct history *h, struct proc_id node, int64_t at_us)
 {
     uint64_t whole = 0;
-    PROC_SET_EACH (id, design_kind(h->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(h->topology)) {
         if (history_up(h, id, SERVICE_NONE, at_us) && expected_service_holds_lease(h, id, at_us) &&
             !history_abstains(h, id, at_us)) {
             whole |= proc_set_of(id);

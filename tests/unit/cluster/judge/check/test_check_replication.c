@@ -117,6 +117,14 @@ TEST(test_check_replication__the_voters_are_those_of_the_leader_at_the_commit)
     assert_int_equal(judge(check_raft_stored_4), VERDICT_PASS);
 }
 
+TEST(test_check_replication__a_voter_that_began_as_a_spare_is_judged_too)
+{
+    commits(7, 7);
+    good_topology.procs[GOOD_SUB2.v - 1].spare = true;
+    has_voters(proc_set_of(GOOD_PUB) | proc_set_of(GOOD_SUB1) | proc_set_of(GOOD_SUB2), S - 1);
+    assert_int_equal(judge(check_raft_stored_4), VERDICT_FAIL);
+}
+
 TEST(test_check_replication__a_recording_with_gaps_or_without_marks_is_not_judged)
 {
     commits(7, 7);
@@ -171,6 +179,14 @@ TEST(test_check_replication__one_write_without_an_answer_fails)
         strstr(result.observed,
                "a write of key through pub should be answered, but was not within 3400 ms"));
     assert_int_equal(result.example.at_us, ASKED);
+}
+
+TEST(test_check_replication__so_does_one_through_a_node_that_began_as_a_spare)
+{
+    loses_a_write();
+    good_topology.procs[GOOD_PUB.v - 1].spare = true;
+    has_voters(proc_set_of(GOOD_PUB) | proc_set_of(GOOD_SUB1) | proc_set_of(GOOD_SUB2), S);
+    assert_int_equal(judge(check_requests_live_3), VERDICT_FAIL);
 }
 
 TEST(test_check_replication__so_does_a_read_of_the_workload_or_of_a_user)
