@@ -249,6 +249,21 @@ YAML
     "$REHOME" raft members | grep "^pub *voter"
 }
 
+@test "a run may add a node that was removed by hand, and then remove the other one of its group" {
+    cd "$BATS_TEST_TMPDIR"
+    cat >own.yaml <<'YAML'
+topology: small
+given: [{step: quorum, within: 20s, text: a quorum}]
+when: [{step: add, target: sub2}, {step: remove, target: sub1}]
+then: [{step: quorum, within: 20s, text: a quorum}]
+finally: [{step: add, target: sub1}]
+YAML
+    "$REHOME" up --topology small --quiet
+    "$REHOME" raft remove sub2 --quiet
+
+    "$REHOME" scenario run ./own.yaml --here --json | jq_true '.verdict == "pass"'
+}
+
 # bats test_tags=long
 @test "a campaign does not use up a seed that is interrupted, or that the cluster is not ready for" {
     out=$BATS_TEST_TMPDIR/out

@@ -163,6 +163,13 @@ CRASH='faults: [{at: 0s, for: 2s, fault: crash, target: sub1}]'
     done
 }
 
+# bats test_tags=computes
+@test "own files: a spare that a step adds can take the place of one of two voters" {
+    sed '/name: sub2, role/s/}$/, member: false}/' "$SMALL" >site.yaml
+    file 'topology: site.yaml' 'when: [{step: add, target: sub2}, {step: remove, target: pub}]'
+    play --quiet --json | jq_true '.verdict == "pass"'
+}
+
 # fails_with POLICY ADVICE STEP...: with that policy, these steps after a crash fail with that advice.
 fails_with() {
     { cat "$SMALL"; echo "policies: {$1}"; } >site.yaml

@@ -138,12 +138,12 @@ static int start_here(struct run *r)
 
     struct topology *now = memory_new(1, sizeof *now);
     membership_topology(r->client, &r->cluster, now);
-    int code = scenario_suits(r->options->scenario, now);
-    if (code == OUTCOME_DONE) {
-        code = scenario_setup_admit(r->options->scenario, now);
-    }
+    const int code = scenario_suits(r->options->scenario, now);
     free(now);
-    return code;
+    TRY(code);
+
+    /* A step may bring back a node that is no member now, so this takes the whole site. */
+    return scenario_setup_admit(r->options->scenario, &r->cluster.topology);
 }
 
 /* Processes need a topology file, so the scenario's own cluster becomes one in the run's folder. */

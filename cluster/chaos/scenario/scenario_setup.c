@@ -166,7 +166,7 @@ static int admit_health(const struct scenario *s, const struct topology *t)
 /* A removal that would be refused even if every node voted cannot be helped by an earlier step. */
 static int admit_removal(const char *target, const struct topology *t)
 {
-    const struct members all = {.voters = design_kind(t, PROC_NODE)};
+    const struct members all = {.voters = design_nodes(t)};
     const struct proc_id node = topology_proc_named(t, target);
     if (!proc_set_has(all.voters, node)) {
         return OUTCOME_DONE; /* a role, which only the run can look up */
