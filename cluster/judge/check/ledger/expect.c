@@ -135,6 +135,29 @@ static bool had_no_owner(const struct history *h, struct device_id point,
             left_unnoticed(h, owner, leg, since_us));
 }
 
+/* Whether the route point's owner had died and was back when the call began, and no node got the
+ * route point anew before the call ended. Until the owner has caught up with the log, the registry
+ * names its earlier life, and callers wait. In an island the claims decide instead. */
+static bool had_owner_of_earlier_life(const struct history *h, struct device_id point,
+                                      const struct history_leg *leg, int64_t since_us)
+{
+    const struct event *given = history_owner_given(h, point, since_us);
+    if (given == NULL || leg->answer_us != 0 || topology_has_islands(h->topology) ||
+        !disturbance_in(h, proc_set_of(given->peer), DISTURBANCE_CALLMANAGER_DEAD, given->at.us,
+                        since_us)) {
+        return false;
+    }
+
+    const struct event *e;
+    for (uint32_t i = history_owner_since(h, point, since_us);
+         (e = history_owner_change(h, point, i)) != NULL && e->at.us <= leg->end_us; i++) {
+        if (proc_id_eq(e->proc, e->peer) && e->epoch > given->epoch) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Whether the controller routed the call to `agent` (none: to any agent). The call then
  * belongs to the agent, even if the phone never rings. */
 static bool was_routed(const struct history *h, const struct expect_leg *what,
@@ -224,7 +247,8 @@ struct expect_leg expect_at_point(const struct history *h, const struct history_
 
                               .went_on = leg->answer_us != 0 && leg->answer_us >= since_us,
                               .never_offered = never_offered(leg->reason) ||
-                                               had_no_owner(h, point, leg, since_us)};
+                                               had_no_owner(h, point, leg, since_us) ||
+                                               had_owner_of_earlier_life(h, point, leg, since_us)};
 
     LEGS_EACH (other, history_call_legs(h, leg->call)) {
         if (agent_id_some(other->agent) && other->incoming) {

@@ -51,6 +51,34 @@ TEST(test_ledger_faults__a_call_to_a_route_point_with_a_dead_owner_needs_no_reco
     }
 }
 
+static void gets_route_point(struct proc_id node, uint32_t epoch, int64_t at_us)
+{
+    struct event *owner = good_run_event(EVENT_OWNER_CHANGED, node, at_us);
+    owner->device.v = GOOD_ROUTE_POINT;
+    owner->peer = node;
+    owner->epoch = epoch;
+}
+
+TEST(test_ledger_faults__nor_does_one_whose_owner_has_restarted_and_not_registered_it_again)
+{
+    enum { NOT_YET, REPLAYED, IN_THE_CALL, BEFORE_THE_CALL, CASES };
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        gets_route_point(GOOD_SUB1, 4, T - 9000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", T);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash", T + 100 * GOOD_MS);
+        good_run_event(EVENT_PROCESS_START, GOOD_SUB1, T + 100 * GOOD_MS);
+        if (c != NOT_YET) {
+            gets_route_point(GOOD_SUB1, c == REPLAYED ? 4 : 6,
+                             T + (c == BEFORE_THE_CALL ? 1000 : 3000) * GOOD_MS);
+        }
+
+        const uint32_t caller = caller_at(1500, 6500, false);
+        good_legs[caller].reason = REASON_ABANDONED;
+        assert_int_equal(found_at(caller) == LEDGER_LOST, c >= IN_THE_CALL);
+    }
+}
+
 TEST(test_ledger_faults__a_caller_may_leave_before_the_loss_of_power_is_noticed)
 {
     enum { POWER, CRASH, WAITS_LONG, CASES };
