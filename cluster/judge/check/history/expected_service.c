@@ -1,6 +1,7 @@
 #include "cluster/judge/check/history/expected_service.h"
 
 #include "cluster/judge/check/history/revision.h"
+#include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -87,6 +88,37 @@ bool expected_service_takes_calls(const struct history *h, struct proc_id node, 
 bool expected_service_is_active(const struct history *h, struct proc_id side, int64_t at)
 {
     return is_on(h, side, EVENT_PG_ACTIVE, EVENT_PG_STANDBY, at);
+}
+
+/* Whether the node is still working through a backlog at `at`: it has just applied a write that
+ * another node had left behind an election timeout earlier. With `raft_batch: 2` on a slow link,
+ * for example, a replaced node needs many seconds for the log. One that stands still is not. */
+static bool is_catching_up(const struct history *h, struct proc_id node, int64_t at)
+{
+    const struct event *own = history_last(h, EVENT_CONFIG_WRITTEN, node, history_from(h, at + 1));
+    if (own == NULL || own->at.us < at - TOLERANCE_APPLY_US) {
+        return false;
+    }
+
+    const size_t earlier = history_from(h, own->at.us - h->topology->timers.raft_election.us);
+    PROC_SET_EACH (id, design_kind(h->topology, PROC_NODE) & ~proc_set_of(node)) {
+        const struct event *other = history_last(h, EVENT_CONFIG_WRITTEN, id, earlier);
+        if (other != NULL && event_config_written_index(other) > event_config_written_index(own)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool expected_service_catches_up(const struct history *h, struct proc_id node, int64_t from,
+                                 int64_t until)
+{
+    for (int64_t at = until; at >= from; at -= TOLERANCE_APPLY_US) {
+        if (is_catching_up(h, node, at)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool leads(const struct history *h, struct proc_id node, int64_t at)

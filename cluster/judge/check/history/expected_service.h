@@ -72,4 +72,9 @@ bool expected_service_holds_lease(const struct history *h, struct proc_id node, 
 bool expected_service_takes_calls(const struct history *h, struct proc_id node, int64_t at);
 bool expected_service_is_active(const struct history *h, struct proc_id side, int64_t at);
 
+/* Whether the node was working through a backlog of the log at some time in from..until. Such a
+ * node takes no phones, and gets no vote. */
+bool expected_service_catches_up(const struct history *h, struct proc_id node, int64_t from,
+                                 int64_t until);
+
 #endif

@@ -447,6 +447,11 @@ static void count_at_home(const struct history *h, struct tally *t)
             continue;
         }
 
+        if (!there && expected_service_catches_up(h, target, h->end_us - settle, h->end_us)) {
+            cases_excuse(&t->cases, 1, "the device's home was catching up with the log");
+            continue;
+        }
+
         if (from > h->end_us - settle || calm > h->end_us - settle) {
             early += there;
             on_the_way += !there;

@@ -60,26 +60,6 @@ static bool has_leader(const struct history *h, int64_t at)
     return false;
 }
 
-/* Whether the node is still working through a backlog at `at`: it has just applied a write that
- * another node had left behind an election timeout earlier. With `raft_batch: 2` on a slow link,
- * for example, a replaced node needs many seconds for the log. One that stands still is not. */
-static bool is_catching_up(const struct history *h, struct proc_id node, int64_t at)
-{
-    const struct event *own = history_last(h, EVENT_CONFIG_WRITTEN, node, history_from(h, at + 1));
-    if (own == NULL || own->at.us < at - TOLERANCE_APPLY_US) {
-        return false;
-    }
-
-    const size_t earlier = history_from(h, own->at.us - h->topology->timers.raft_election.us);
-    PROC_SET_EACH (id, design_kind(h->topology, PROC_NODE) & ~proc_set_of(node)) {
-        const struct event *other = history_last(h, EVENT_CONFIG_WRITTEN, id, earlier);
-        if (other != NULL && event_config_written_index(other) > event_config_written_index(own)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether the site's design asks for the need. */
 static bool is_needed(const struct watch *w, struct proc_id id, unsigned need)
 {
@@ -106,8 +86,7 @@ static const char *excuse_of(const struct history *h, struct proc_id id, unsigne
     const struct topology_proc *p = topology_proc_of(h->topology, id);
     const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
     const bool needs_log = need == NEED_VOTE || need == WHOLE_LOG || need == WHOLE_PROVIDER;
-    if (needs_log &&
-        (is_catching_up(h, node, due) || is_catching_up(h, node, due - TOLERANCE_APPLY_US))) {
+    if (needs_log && expected_service_catches_up(h, node, due - TOLERANCE_APPLY_US, due)) {
         return "a server was not whole while its node was catching up";
     }
     return NULL;

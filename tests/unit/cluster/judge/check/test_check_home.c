@@ -114,6 +114,32 @@ TEST(test_check_home__home_1_catches_a_phone_that_never_goes_home)
     good_run_caught("HOME-1");
 }
 
+/* Its home, sub1, applies writes up to a given time. */
+TEST(test_check_home__home_1_lets_a_phone_stay_away_only_from_a_home_that_is_applying_a_backlog)
+{
+    const int64_t second = 1000 * GOOD_MS;
+    const struct {
+        int64_t behind_s, until_us;
+        bool fails;
+    } homes[] = {{5, GOOD_END, false}, {0, GOOD_END, true}, {5, 25 * second, true}};
+
+    for (size_t i = 0; i < sizeof homes / sizeof homes[0]; i++) {
+        good_run_make();
+        stays_away(9);
+        for (int64_t at = 10 * second; at <= GOOD_END; at += second) {
+            good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB2, at)->value = at / second;
+            if (at <= homes[i].until_us) {
+                good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB1, at)->value =
+                    at / second - homes[i].behind_s;
+            }
+        }
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, homes[i].fails);
+        history_free(&good);
+    }
+}
+
 /* The phone has no node at the end. A node without a lease cannot take it, but that is an excuse
  * only if the faults have left no majority. */
 TEST(test_check_home__home_1_leaves_a_phone_to_live_1_only_if_no_node_can_serve_it)
