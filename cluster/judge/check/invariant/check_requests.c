@@ -97,7 +97,7 @@ static bool is_served(const struct request *r)
 /* What became of the requests that were asked within a time. */
 struct record {
     bool served; /* at least one, by the same node */
-    bool slow;   /* one was answered late, by any node */
+    bool slow;   /* one was served late, by any node */
 };
 
 static struct record record_around(const struct requests *all, const struct request *r,
@@ -110,8 +110,8 @@ static struct record record_around(const struct requests *all, const struct requ
 
     struct record s = {false, false};
     for (; other < all->at + all->n && other->asked->at.us <= until_us; other++) {
-        if (other->answered != NULL) {
-            s.served = s.served || (proc_id_eq(other->node, r->node) && is_served(other));
+        if (is_served(other)) {
+            s.served = s.served || proc_id_eq(other->node, r->node);
             s.slow = s.slow || other->answered->at.us - other->asked->at.us > TOLERANCE_TRANSIT_US;
         }
     }

@@ -251,6 +251,20 @@ TEST(test_check_replication__where_answers_are_slow_only_a_node_that_stays_silen
     }
 }
 
+TEST(test_check_replication__a_node_that_gives_up_behind_a_cut_makes_no_answer_slow)
+{
+    loses_a_write();
+    request(EVENT_WRITE_ASKED, ASKED - 2 * S, 1)->peer = GOOD_SUB2;
+    struct event *answer = request(EVENT_WRITE_ANSWERED, ASKED + 400 * GOOD_MS, 1);
+    answer->peer = GOOD_SUB2;
+    answer->reason = REASON_NO_QUORUM;
+    request(EVENT_WRITE_ASKED, ASKED + S, 2)->peer = GOOD_SUB2;
+    request(EVENT_WRITE_ANSWERED, ASKED + S + GOOD_MS, 2)->peer = GOOD_SUB2;
+
+    assert_int_equal(judge(check_requests_live_3), VERDICT_FAIL);
+    assert_int_equal(result.example.at_us, ASKED);
+}
+
 /* -- Which failure comes first. -- */
 
 TEST(test_check_replication__the_first_failure_is_the_earliest_of_raft_or_else_the_earliest)
