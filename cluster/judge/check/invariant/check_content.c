@@ -208,6 +208,17 @@ static bool has_key_near_end(const struct history *h, const struct history_leg *
     return false;
 }
 
+/* Whether the node took the caller back from the ringing phone, as when its agent hangs up. */
+static bool was_taken_back(const struct history *h, const struct history_leg *leg)
+{
+    EVENTS_EACH (e, history_call_events(h, leg->call)) {
+        if (e->kind == EVENT_CALL_RETURNED && device_id_eq(e->device, leg->device)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The disposition that follows from the acts in a call that never changed; 0 if the row's own will
  * do. */
 static uint32_t due_disposition(const struct content *c, const struct ledger_entry *entry,
@@ -237,7 +248,8 @@ static uint32_t due_disposition(const struct content *c, const struct ledger_ent
     if (!leg->incoming) {
         return DROP_NO_ANSWER;
     }
-    return leg->reason == REASON_NO_ANSWER ? RING_NO_ANSWER : ABANDONED_RING;
+    const bool unanswered = leg->reason == REASON_NO_ANSWER || was_taken_back(c->h, leg);
+    return unanswered ? RING_NO_ANSWER : ABANDONED_RING;
 }
 
 /* -- A row. -- */

@@ -80,7 +80,10 @@ static void note_wait(const struct history *h, const struct event *e, const stru
     const enum acts_change change = acts_change_of(h, e);
     const bool settled = e->at.us < at->at.us - TOLERANCE_KEY_US;
     const bool transfers = acts_is_transfer(e);
-    const bool leaves = change == ACTS_ENDS && is_hang_up(e) && !device_id_eq(e->device, w->sender);
+
+    /* An agent who declines a ring sends the caller back to the queue. */
+    const bool leaves = change == ACTS_ENDS && is_hang_up(e) &&
+                        !device_id_eq(e->device, w->sender) && !device_id_eq(e->device, w->ringing);
 
     if (change == ACTS_DIALS || transfers) {
         *w = (struct wait){.waits = true, .ringing = w->ringing};

@@ -52,6 +52,30 @@ TEST(test_check_content__the_row_of_a_routed_call_has_its_type_and_the_key_of_th
     }
 }
 
+TEST(test_check_content__a_ring_that_the_agent_declines_is_unanswered_if_its_caller_waits_anew)
+{
+    enum { ABANDONED_RING = 3, RING_NO_ANSWER = 19 };
+    for (int c = 0; c < 4; c++) {
+        const bool returns = (c & 1) != 0;
+        const bool is_unanswered = (c & 2) != 0;
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        struct history_leg *legs = recorded_talk();
+        legs[0].answer_us = legs[1].answer_us = 0;
+        legs[0].reason = REASON_HUNG_UP;
+        dials(GOOD_GATEWAY, "80001", CALL, 15 * S - 100 * GOOD_MS);
+
+        if (returns) {
+            struct event *e = good_run_event(EVENT_CALL_RETURNED, GOOD_SUB1, 30 * S);
+            e->device = legs[0].device;
+            e->call.v = CALL;
+        }
+        good_rows[0].talk_s = 0;
+        good_rows[0].disposition = is_unanswered ? RING_NO_ANSWER : ABANDONED_RING;
+        assert_int_equal(content_of_row() == VERDICT_FAIL, returns != is_unanswered);
+    }
+}
+
 TEST(test_check_content__the_date_of_a_row_may_differ_from_its_exact_time_only_by_rounding)
 {
     static const int64_t errors_us[] = {-S, -GOOD_WALL, 3600 * S};

@@ -548,6 +548,28 @@ TEST(test_check_outcomes__a_ring_ends_unanswered_only_after_its_time_limit)
     }
 }
 
+TEST(test_check_outcomes__a_caller_goes_on_waiting_if_an_agent_declines_the_ring)
+{
+    for (int caller_left = 0; caller_left <= 1; caller_left++) {
+        begin();
+        good_run_event(EVENT_ACTS_LOGGED, GOOD_FLEET, 1);
+        at_phone(EVENT_PERSON_ACTED, GOOD_GATEWAY, 0, 20 * S)->value = KEY_DIAL;
+        dials(GOOD_GATEWAY, "80001", CALL, 20 * S);
+        rings(1, CALL, 21 * S);
+
+        const uint32_t party = caller_left ? GOOD_GATEWAY : 1;
+        at_phone(EVENT_PERSON_ACTED, party, CALL, 22 * S)->value = KEY_HANGUP;
+        at_phone(EVENT_CALL_END, party, CALL, 22 * S)->reason = REASON_HUNG_UP;
+        if (caller_left) {
+            at_phone(EVENT_CALL_END, 1, CALL, 22 * S)->reason = REASON_HUNG_UP;
+        }
+
+        rings(2, CALL, 26 * S);
+        (void)judged_by(check_service_call_4);
+        assert_int_equal(strstr(result.observed, "had no cause") != NULL, caller_left);
+    }
+}
+
 TEST(test_check_outcomes__a_call_lacks_its_leg_only_if_its_caller_has_just_hung_up)
 {
     enum { JUST, LONG_AGO, ANOTHER_DEVICE, ANOTHER_CALL, CASES };
