@@ -57,6 +57,7 @@ class Draw(Chance):
         self.starts: list[tuple[int, str]] = []  # the position of each step that starts a dead process
         self.lost = ""  # the process that has lost its disk
         self.writes = 0
+        self.forwarded = FORWARDED  # an edit of the site may remove some
 
     # -- Chance. --
 
@@ -90,7 +91,7 @@ class Draw(Chance):
             self.steps.append(Write(f"note.n{self.writes}", str(len(self.steps)), None, self.interruption()))
         else:
             node = self.victim(self.site.nodes) if self.chance(0.3) else None
-            number = FORWARDED[self.writes % len(FORWARDED)]
+            number = self.forwarded[self.writes % len(self.forwarded)]
             self.steps.append(Write(number, self.random.choice(FORWARD_TARGETS), node, self.interruption()))
 
         if self.chance(0.85):

@@ -185,6 +185,7 @@ class HabitsDraw(Draw):
         script = self.one_of([script for script in EDITS if self.phones == PHONES or "first: 1001" not in script])
         if EDITS[script]:
             self.phones = [number for number in PHONES if number not in EDITS[script]]
+            self.forwarded = [number for number in self.forwarded if number in self.phones]
             self.backups = []  # they may hold forwards of the removed phones
         self.steps += [Down(self.chance(0.5)), Edit(script), Up()]
         self.off_hook.clear()
