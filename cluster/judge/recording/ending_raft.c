@@ -386,8 +386,8 @@ static json_t *log_rows(const struct run_figures *f)
 
 /* -- The parts. -- */
 
-/* With `amid_turns`, each election follows the turns and losses that came before it. Returns the time from
- * which those are still to be told. */
+/* With `amid_turns`, each election follows the turns and losses that came before it. Returns the
+ * time from which those are still to be told. */
 static int64_t add_elections(const struct telling *telling, bool amid_turns)
 {
     const struct raft_story *s = telling->f->story;
