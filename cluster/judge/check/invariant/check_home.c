@@ -386,6 +386,19 @@ static int64_t way_home_us(const struct topology *t)
     return max(t->timers.fallback_watch.us, monitor_us) + 2 * t->timers.home_bound.us;
 }
 
+/* Why `home` could not take the device by the end of the run; or NULL. */
+static const char *why_not_taken(const struct expected_service *p, const struct device_info *info,
+                                 struct proc_id home)
+{
+    if (is_refused_by_design(p, info, home)) {
+        return "a fault left the device no node that could serve it";
+    }
+    if (expected_service_catches_up(p->h, home, p->at - way_home_us(p->h->topology), p->at)) {
+        return "the device's home was catching up with the log";
+    }
+    return NULL;
+}
+
 static void note_away(const struct history *h, struct tally *t, struct device_id id,
                       struct proc_id home)
 {
@@ -403,7 +416,6 @@ static void count_at_home(const struct history *h, struct tally *t)
         return; /* devices do not go home by themselves */
     }
 
-    const struct topology_timers *timers = &h->topology->timers;
     int64_t settle = way_home_us(h->topology);
     int64_t calm = max(history_visible_calm_since(h), manual_us);
     uint64_t early = 0;
@@ -420,7 +432,7 @@ static void count_at_home(const struct history *h, struct tally *t)
             continue;
         }
 
-        const int64_t idle_by = h->end_us - timers->home_bound.us;
+        const int64_t idle_by = h->end_us - h->topology->timers.home_bound.us;
         if (history_busy_until(h, id, idle_by) > idle_by) {
             cases_excuse(&t->cases, 1, IN_A_CALL);
             continue;
@@ -442,13 +454,9 @@ static void count_at_home(const struct history *h, struct tally *t)
         const struct proc_id server = history_server(h, id, h->end_us);
         bool there = proc_id_eq(server, target) || backup_is_expected(&end, target, server);
         t->at_backup = t->at_backup || (there && !proc_id_eq(server, target));
-        if (!there && is_refused_by_design(&end, &info, target)) {
-            cases_excuse(&t->cases, 1, "a fault left the device no node that could serve it");
-            continue;
-        }
-
-        if (!there && expected_service_catches_up(h, target, h->end_us - settle, h->end_us)) {
-            cases_excuse(&t->cases, 1, "the device's home was catching up with the log");
+        const char *excuse = there ? NULL : why_not_taken(&end, &info, target);
+        if (excuse != NULL) {
+            cases_excuse(&t->cases, 1, excuse);
             continue;
         }
 
