@@ -3,11 +3,13 @@
 #include "node/base/err.h"
 #include "node/base/memory.h"
 
+#include <malloc.h>
 #include <sys/mman.h>
 #include <sys/sysinfo.h>
 #include <unistd.h>
 
 #define SPARES_MAX 32 /* further blocks are unmapped */
+#define HEAP_KEPT  (16 << 20)
 
 static struct spare {
     void *memory;
@@ -19,6 +21,8 @@ static bool recycles;
 void sim_pages_recycle(void)
 {
     recycles = true;
+    (void)mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
+    (void)mallopt(M_MMAP_THRESHOLD, HEAP_KEPT / 2);
 }
 
 static bool is_swap_used(void)

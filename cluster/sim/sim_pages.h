@@ -8,8 +8,8 @@
 void *sim_pages_new(size_t size);
 /* NULL is fine. */
 void sim_pages_free(void *memory, size_t size);
-/* From now on, keep freed blocks for the next use of the same size. A program that plays many
- * short runs otherwise spends half of its time on page faults. */
+/* From now on, keep freed blocks for the next use of the same size, and let malloc keep its heap.
+ * A program that plays many short runs otherwise spends half of its time on page faults. */
 void sim_pages_recycle(void);
 
 #endif

@@ -1,6 +1,7 @@
 #include "cluster/chaos/search/search.h"
 
 #include "cluster/chaos/runner/pool.h"
+#include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -55,7 +56,7 @@ static void run_batch(void *context, uint64_t piece, void *state)
     const struct search *s = context;
     struct batch *b = state;
     const uint64_t skipped = piece * batch_size(s);
-    trial_play_prepare();
+    sim_pages_recycle();
 
     while (b->played < min(batch_size(s), s->n - skipped)) {
         struct trial_result result;

@@ -5,16 +5,13 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/search/trial_draw.h"
 #include "cluster/sim/audit/audit.h"
-#include "cluster/sim/sim_pages.h"
 
-#include <malloc.h>
 #include <signal.h>
 #include <string.h>
 #include <sys/time.h>
 #include <unistd.h>
 
-#define HEAP_KEPT (16 << 20)
-#define LIMIT_S   5 /* of processor time; a sound trial needs a thousandth of that */
+#define LIMIT_S 5 /* of processor time; a sound trial needs a thousandth of that */
 
 struct player {
     struct trial *trial;
@@ -91,13 +88,6 @@ static void play(struct player *p, struct trial_result *ret)
     p->trial->steps_n = p->played;
     take_outcome(&outcome, ret);
     scenario_file_free(&frame);
-}
-
-void trial_play_prepare(void)
-{
-    sim_pages_recycle();
-    (void)mallopt(M_TRIM_THRESHOLD, HEAP_KEPT);
-    (void)mallopt(M_MMAP_THRESHOLD, HEAP_KEPT / 2);
 }
 
 void trial_play_seed(uint64_t seed, struct trial *ret_trial, struct trial_result *ret)

@@ -26,8 +26,6 @@ struct trial_result {
     struct trial_counts counts;
 };
 
-/* Let this process keep the memory of one trial for the next, which saves its page faults. */
-void trial_play_prepare(void);
 /* Draw the trial of a seed, and play it. `ret_trial` has each step before that is played, and so
  * tells what led to a crash. */
 void trial_play_seed(uint64_t seed, struct trial *ret_trial, struct trial_result *ret);

@@ -1,6 +1,7 @@
 #include "cluster/chaos/search/trial_shrink.h"
 
 #include "cluster/chaos/runner/pool.h"
+#include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -310,7 +311,7 @@ static void run_walk(void *context, uint64_t piece, void *state)
     struct walk *w = state;
     struct trial_result result;
     (void)piece;
-    trial_play_prepare();
+    sim_pages_recycle();
 
     if (w->least.played == 0) {
         w->rand.v = job->seed;

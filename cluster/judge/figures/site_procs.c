@@ -36,13 +36,15 @@ static enum whole_need lack_of(const struct site_state *s, struct proc_id id)
         .ctimanager = life->ctimanager,
         .lease = life->lease,
         .abstains = life->abstains,
-        .controller = site_procs_is_linked(life, design_kind(s->topology, PROC_ICM)),
         .provider = life->provider,
         .mds = life->mds,
     };
 
-    PROC_SET_EACH (side, design_sides(s->topology, id)) {
-        facts.pair_active = facts.pair_active || s->procs[side.v].life.active;
+    if (topology_proc_of(s->topology, id)->kind == PROC_PG) {
+        facts.controller = site_procs_is_linked(life, design_kind(s->topology, PROC_ICM));
+        PROC_SET_EACH (side, design_sides(s->topology, id)) {
+            facts.pair_active = facts.pair_active || s->procs[side.v].life.active;
+        }
     }
     return whole_lack(s->topology, s->members, id, &facts);
 }
