@@ -79,7 +79,7 @@ async function measureClassroom({ page, url, sees, press }) {
   });
 
   const runUntil = async (until_us) => {
-    for (let at = 0; at < until_us; ) at = (await order("run", { until_us })).at_us;
+    for (let at = 0; at < until_us;) at = (await order("run", { until_us })).at_us;
   };
   const actAt = async (after_us) => {
     await runUntil(TEN_MINUTES + 10e6);

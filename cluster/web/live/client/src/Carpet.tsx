@@ -151,7 +151,7 @@ function describe({ site, frame }: FrameProps, index: number): string {
 export function Carpet(frameProps: FrameProps) {
   const { site, frame } = frameProps;
   const canvas = useRef<HTMLCanvasElement>(null);
-  const painter = useRef<Painter>();
+  const painter = useRef<Painter | undefined>(undefined);
   const [marks, setMarks] = useState("");
   useLayoutEffect(() => {
     const element = canvas.current as HTMLCanvasElement;

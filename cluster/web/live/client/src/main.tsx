@@ -183,7 +183,7 @@ function App() {
 
   // The last picture of a lesson stays until the next run is loaded, so that a choice does not flash.
   const loading = !!playback && !(playback.site.value && playback.frame.value);
-  const shown = useRef<Place>();
+  const shown = useRef<Place | undefined>(undefined);
   if (!loading) shown.current = placeOf(playback);
   const place = shown.current;
   const onStage = hasStage(place) && !route.value.view;

@@ -1,5 +1,5 @@
 // The Raft view: the nodes and their messages, their logs, and one registration that waits for its entry.
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { Action, whyNot } from "../Action";
 import { News } from "../News";
 import type { Playback } from "../playback";
@@ -28,7 +28,7 @@ function LastStep({ frame }: FrameProps) {
 export function Raft(props: FrameProps & { playback: Playback }) {
   const { frame, playback } = props;
   const nodes = nodesOf(frame);
-  useEffect(
+  useLayoutEffect(
     () => () => {
       playback.messagesSpan = 0;
     },
