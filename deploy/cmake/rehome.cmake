@@ -32,7 +32,7 @@ endif()
 set(REHOME_DAEMON_DIR ${CMAKE_INSTALL_LIBEXECDIR}/rehome)
 set(REHOME_UNIT_DIR lib/systemd/system CACHE STRING "the folder for units of systemd")
 
-set(CMAKE_C_STANDARD 11)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -144,7 +144,7 @@ function(rehome_embed out_variable symbol file)
     cmake_path(ABSOLUTE_PATH file)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${file})
     file(READ ${file} bytes HEX)
-    # Character constants, because C11 guarantees only 4095 bytes for a string literal.
+    # Character constants, because C guarantees only 4095 bytes for a string literal, and the machines' GCC has no #embed.
     string(REGEX REPLACE "(..)" "'\\\\x\\1'," bytes "${bytes}")
 
     set(source ${CMAKE_CURRENT_BINARY_DIR}/${symbol}.c)

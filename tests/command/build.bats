@@ -18,7 +18,7 @@ setup() {
 
     echo 'int main(void) { int unused; return 0; }' >main.c
     cat >CMakeLists.txt <<'END'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 project(rehome VERSION 7.8.9 LANGUAGES C)
 enable_testing()
 include(GNUInstallDirs)
