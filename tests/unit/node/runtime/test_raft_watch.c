@@ -22,6 +22,7 @@ struct io {
     unsigned asked, stored, waited;
     char waits_for[RAFT_DISK_TEXT_LEN];
     char failure[RAFT_DISK_TEXT_LEN];
+    struct io *left_before;
 };
 
 static void on_lost(void *context, struct proc_id peer)
@@ -101,9 +102,12 @@ static struct io *io_new(void)
 }
 
 /* libraft cannot close an I/O that has failed, so its memory, files and loop are left until
- * exit. */
+ * exit. They stay reachable, so that LeakSanitizer does not take them for a leak. */
 static void io_leave(struct io *t)
 {
+    static struct io *volatile left;
+    t->left_before = left;
+    left = t;
     small_remove(t->dir);
 }
 
