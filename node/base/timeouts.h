@@ -4,6 +4,8 @@
 
 #include "node/base/topology.h"
 
+#define TIMEOUTS_OFFER_MS 50 /* between two offers of a call */
+
 static inline int64_t timeouts_mesh_us(const struct topology_timers *t)
 {
     return t->mesh_heartbeat.us * t->mesh_misses;

@@ -1,12 +1,13 @@
 /* The audit of a call that is not established: it rings, waits at a route point or is about to be
  * offered again, and has the timer for that. Source: docs/development/protocol/route-points.md. */
 #include "cluster/sim/audit/audit_voice.h"
+#include "node/base/timeouts.h"
 #include "node/role/callmanager/route.h"
 
 #include <string.h>
 
 /* The longest time between two offers of a call, with as much again to spare. */
-#define RETRY_US (2 * duration_ms(ROUTE_RETRY_MS).us)
+#define RETRY_US (2 * duration_ms(TIMEOUTS_OFFER_MS).us)
 
 static bool is_reachable(const struct callmanager *cm, struct device_id device)
 {

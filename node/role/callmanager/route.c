@@ -1,6 +1,7 @@
 #include "node/role/callmanager/route.h"
 
 #include "node/base/plant.h"
+#include "node/base/timeouts.h"
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/callmanager/party_media.h"
 
@@ -182,7 +183,7 @@ static enum reason retry_later(struct callmanager *cm, struct call *call, const 
         party_set(cm, party_at(cm, call->parties[0]), &c, no_call);
     }
 
-    call_arm(cm, call, duration_ms(ROUTE_RETRY_MS));
+    call_arm(cm, call, duration_ms(TIMEOUTS_OFFER_MS));
     return REASON_NONE;
 }
 
@@ -204,7 +205,7 @@ static enum reason await_owner(struct callmanager *cm, struct call *call,
     }
 
     memcpy(call->again, t->number, sizeof call->again);
-    call_arm(cm, call, duration_ms(ROUTE_RETRY_MS));
+    call_arm(cm, call, duration_ms(TIMEOUTS_OFFER_MS));
     return REASON_NONE;
 }
 
@@ -364,7 +365,7 @@ void route_point_lost(struct callmanager *cm, struct call *call, struct device_i
          * because an immediate offer would be refused again, in a loop. */
         const struct party *caller = party_at(cm, call->parties[0]);
         memcpy(call->again, caller->number, sizeof call->again);
-        call_arm(cm, call, duration_ms(ROUTE_RETRY_MS));
+        call_arm(cm, call, duration_ms(TIMEOUTS_OFFER_MS));
     } else if (proc_id_some(owner)) {
         route_point_held(cm, device);
     }

@@ -17,8 +17,6 @@
 
 #include "node/role/callmanager/call.h"
 
-#define ROUTE_RETRY_MS 50 /* between two offers of a call */
-
 /* How long an offer waits for another node: as long as a mesh session may be silent. */
 struct duration route_offer_timeout(const struct topology_timers *timers);
 

@@ -136,8 +136,8 @@ static bool had_no_owner(const struct history *h, struct device_id point,
 }
 
 /* Whether the route point's owner had died and was back when the call began, and no node got the
- * route point anew before the call ended. Until the owner has caught up with the log, the registry
- * names its earlier life, and callers wait. In an island the claims decide instead. */
+ * route point anew in time for another offer of the call. Until the owner has caught up with the
+ * log, the registry names its earlier life, and callers wait. In an island the claims decide. */
 static bool had_owner_of_earlier_life(const struct history *h, struct device_id point,
                                       const struct history_leg *leg, int64_t since_us)
 {
@@ -148,9 +148,10 @@ static bool had_owner_of_earlier_life(const struct history *h, struct device_id 
         return false;
     }
 
+    const int64_t in_time_us = leg->end_us - duration_ms(TIMEOUTS_OFFER_MS).us;
     const struct event *e;
     for (uint32_t i = history_owner_since(h, point, since_us);
-         (e = history_owner_change(h, point, i)) != NULL && e->at.us <= leg->end_us; i++) {
+         (e = history_owner_change(h, point, i)) != NULL && e->at.us <= in_time_us; i++) {
         if (proc_id_eq(e->proc, e->peer) && e->epoch > given->epoch) {
             return false;
         }

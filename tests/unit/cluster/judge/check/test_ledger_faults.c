@@ -79,6 +79,22 @@ TEST(test_ledger_faults__nor_does_one_whose_owner_has_restarted_and_not_register
     }
 }
 
+TEST(test_ledger_faults__a_caller_may_leave_before_the_next_offer_to_the_restarted_owner)
+{
+    for (int64_t waited_ms = 40; waited_ms <= 60; waited_ms += 20) {
+        good_run_make();
+        gets_route_point(GOOD_SUB1, 4, T - 9000 * GOOD_MS);
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", T);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "crash", T + 100 * GOOD_MS);
+        good_run_event(EVENT_PROCESS_START, GOOD_SUB1, T + 100 * GOOD_MS);
+        gets_route_point(GOOD_SUB1, 6, T + (6500 - waited_ms) * GOOD_MS);
+
+        const uint32_t caller = caller_at(1500, 6500, false);
+        good_legs[caller].reason = REASON_ABANDONED;
+        assert_int_equal(found_at(caller) == LEDGER_LOST, waited_ms == 60);
+    }
+}
+
 TEST(test_ledger_faults__a_caller_may_leave_before_the_loss_of_power_is_noticed)
 {
     enum { POWER, CRASH, WAITS_LONG, CASES };
