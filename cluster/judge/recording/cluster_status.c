@@ -2,6 +2,7 @@
 
 #include "node/base/design.h"
 #include "node/base/minmax.h"
+#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/base/whole.h"
 #include "node/registry/registry_era.h"
@@ -508,10 +509,12 @@ bool cluster_status_healthy(const struct cluster_status *s, const struct topolog
         return not_healthy(ret_why, "%u of %u phones are in SRST", s->phones_srst, s->phones);
     }
 
-    uint32_t away = cluster_status_away(homes);
+    const uint32_t away = cluster_status_away(homes);
     if (away > homes->away_busy) {
-        return not_healthy(ret_why, "%u idle phones and gateways of %u are away from home",
-                           away - homes->away_busy, homes->total - homes->sip);
+        const uint32_t idle = away - homes->away_busy;
+        return not_healthy(ret_why, "%u idle %s of %u %s not registered at home", idle,
+                           plural_of(idle, "phone or gateway", "phones and gateways"),
+                           homes->total - homes->sip, plural_of(idle, "is", "are"));
     }
 
     const uint32_t agents = agents_of_fleets(t) + s->driven_logged_in;

@@ -133,8 +133,18 @@ TEST_WITH(test_cluster_status__only_devices_in_a_call_may_be_on_a_backup_node, h
 {
     homes.at_home = 60;
     assert_false(healthy());
+    assert_string_equal(why, "4 idle phones and gateways of 64 are not registered at home");
     homes.away_busy = 4;
     assert_true(healthy());
+}
+
+TEST_WITH(test_cluster_status__a_gateway_that_is_off_is_not_said_to_be_elsewhere, healthy_cluster,
+          NULL)
+{
+    homes.registered = homes.at_home = 63;
+    homes.unregistered = 1;
+    assert_false(healthy());
+    assert_string_equal(why, "1 idle phone or gateway of 64 is not registered at home");
 }
 
 TEST_WITH(test_cluster_status__agents_must_be_logged_in, healthy_cluster, NULL)
