@@ -278,5 +278,6 @@ second_server() {
     run -0 env BROWSER=true deploy/tour <<<$'\n\n'
     [ "$(grep -c 'Press Enter' <<<"$output")" = 3 ]
     [[ "$output" == *"http://127.0.0.1:"*"verdict: pass"* ]]
+    jq_true '.checks[] | select(.id == "TCD-1") | .cases.judged > 10' "$REHOME_HOME/runs/latest/verdict.json"
     [ -z "$(processes_of "$REHOME_HOME")" ]
 }
