@@ -20,3 +20,16 @@ load ../compat/face
     done
     diff kept/csv.txt <(printf '%s\n' 'longer: a,b,c' 'moved: a,b' 'moved: b,a' 'renamed: a,b' 'renamed: a,bc' 'shorter: a,b')
 }
+
+@test "a description that is wrapped before the name of an option adds no option" {
+    stand_in() {
+        if [ "$1" = --help ]; then
+            echo '  sim  plays seeds'
+        else
+            printf '%s\n' '  -s, --seeds A..B   which seeds' '      --shrink N     the least that fails; with' \
+                '                     --raft, the shortest exercise'
+        fi
+    }
+
+    diff <(REHOME=stand_in face_options | LC_ALL=C sort) <(printf '%s\n' sim 'sim --seeds' 'sim --shrink' 'sim -s')
+}

@@ -19,7 +19,7 @@ face_options() {
     for command in $("$REHOME" --help | awk '/^  [a-z]/ { print $1 }'); do
         echo "$command"
         "$REHOME" "$command" --help | awk -v command="$command" '
-            /^  +(-[a-z], )?--[a-z]/ {
+            /^  (-[a-z], |    )--[a-z]/ {
                 sub(/^ +/, "")
                 if (match($0, /^-[a-z], /)) { print command " " substr($0, 1, 2); $0 = substr($0, 5) }
                 print command " " $1
