@@ -325,7 +325,9 @@ reads_results() { # RELEASE
     [[ "$stored" == *controller_without_partner* ]]
     [ "$("$REHOME" impact small --last --json | jq -c .findings)" = "$stored" ]
 
-    # The campaign goes on in its folder. Another build has played its seeds, so it begins with the first.
+    # The campaign goes on in its folder. Another build has played its seeds, so it begins with the first. Just after a release that
+    # build may equal this one, so it gets another id.
+    sed -i 's/"build": ".*"/"build": "0123456789abcdef"/' "$files"/campaign/seed-?.json
     run -75 --separate-stderr "$REHOME" chaos "${face_chaos[@]}" --seeds 1..2 --report "$files/campaign" --stop-after 1ms --json
     jq_true '.played == 1 and .passed == 1' <<<"$output"
 }
