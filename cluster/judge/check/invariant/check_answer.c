@@ -57,6 +57,18 @@ static bool goes_on(const struct event *routed, const struct event *e)
     }
 }
 
+/* Whether the event is of a phone from which the call has returned. On a slow
+ * link, that phone stops ringing only after the next one has begun. */
+static bool is_of_earlier_ring(const struct history *h, const struct event *event)
+{
+    EVENTS_EACH (e, history_call_events(h, event->call)) {
+        if (e->kind == EVENT_CALL_RETURNED && device_id_eq(e->device, event->device)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Returns false if the call went on. */
 static bool find_outcome(const struct history *h, const struct event *routed, struct outcome *ret)
 {
@@ -76,7 +88,7 @@ static bool find_outcome(const struct history *h, const struct event *routed, st
 
         if (!device_id_eq(e->device, routed->device)) {
             ret->gave_up = ret->gave_up || hangs_up;
-            if (e->kind == EVENT_CALL_END) {
+            if (e->kind == EVENT_CALL_END && !is_of_earlier_ring(h, e)) {
                 ret->end = e;
             }
         } else if (hangs_up) {

@@ -247,6 +247,39 @@ TEST(test_check_sip__agt_2_excuses_a_lost_caller_only_at_a_node_of_an_older_rele
     }
 }
 
+static struct event *call_event(enum event_kind kind, struct proc_id proc, uint32_t device,
+                                struct call_id call, int64_t at_ms)
+{
+    struct event *e = good_run_event(kind, proc, at_ms * GOOD_MS);
+    e->device.v = device;
+    e->call = call;
+    return e;
+}
+
+TEST(test_check_sip__agt_2_does_not_take_the_late_end_of_an_earlier_ring_for_a_lost_caller)
+{
+    const struct call_id call = {(uint64_t)GOOD_PUB.v << CALL_ID_NODE_SHIFT | 9999};
+    for (int lost = 0; lost < 2; lost++) {
+        good_run_make();
+        struct event *e = good_run_event(EVENT_SERVICE_START, GOOD_PUB, 4000 * GOOD_MS);
+        strcpy(e->text, "callmanager");
+        e->value2 = 1;
+
+        call_event(EVENT_CALL_RETURNED, GOOD_PUB, IDLE_PHONE, call, 4999);
+        good_run_routed(5000 + AGENT_PHONE, GOOD_PGA, call.v, 5000 * GOOD_MS);
+        call_event(EVENT_CALL_BEGIN, GOOD_FLEET, AGENT_PHONE, call, 5001)->value = CALL_RANG;
+        call_event(EVENT_CALL_END, GOOD_FLEET, IDLE_PHONE, call, 5020)->reason = REASON_NO_ANSWER;
+        if (lost) {
+            e = call_event(EVENT_CALL_END, GOOD_FLEET, GOOD_GATEWAY, call, 17100);
+            e->reason = REASON_NO_ANSWER;
+        }
+
+        good_run_finish();
+        expect("AGT-2", lost ? VERDICT_FAIL : VERDICT_PASS, lost ? "1 caller was lost" : "");
+        history_free(&good);
+    }
+}
+
 TEST(test_check_sip__agt_1_catches_a_call_for_a_phone_that_is_not_registered)
 {
     good_run_make();
