@@ -82,10 +82,11 @@ static const char *excuse_of(const struct history *h, struct proc_id id, unsigne
         return "a server was not whole while Raft had no leader";
     }
 
-    /* A promotion that follows the catch-up takes some round trips more. */
+    /* A node that is added starts its services only when it reaches the entry that adds it. A
+     * promotion that follows the catch-up takes some round trips more. */
     const struct topology_proc *p = topology_proc_of(h->topology, id);
     const struct proc_id node = p->kind == PROC_PG ? p->ctimanager_node : id;
-    const bool needs_log = need == NEED_VOTE || need == WHOLE_LOG || need == WHOLE_PROVIDER;
+    const bool needs_log = p->kind == PROC_NODE || need == WHOLE_PROVIDER;
     if (needs_log && expected_service_catches_up(h, node, due - TOLERANCE_APPLY_US, due)) {
         return "a server was not whole while its node was catching up";
     }

@@ -60,6 +60,17 @@ static void sub2_returns_without_callmanager(void)
     good_run_event(EVENT_LEASE_GOT, GOOD_SUB2, 21 * S);
 }
 
+/* sub1 applies a write each second. sub2 does so `behind_s` later, and stands still after `until`. */
+static void sub2_trails(int64_t behind_s, int64_t until)
+{
+    for (int64_t at = 10 * S; at <= GOOD_END; at += S) {
+        good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB1, at)->value = at / S;
+        if (at <= until) {
+            good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB2, at)->value = at / S - behind_s;
+        }
+    }
+}
+
 static void members_become(uint64_t voters, uint64_t standbys, int64_t at)
 {
     struct event *e = good_run_event(EVENT_RAFT_MEMBERS, GOOD_SUB1, at);
@@ -123,16 +134,28 @@ TEST(test_redundancy__a_provider_may_wait_only_for_a_node_that_is_applying_a_bac
         begin();
         restarts(GOOD_PGB);
         path_changes(EVENT_LINK_UP, 21 * S);
-
-        for (int64_t at = 10 * S; at <= GOOD_END; at += S) {
-            good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB1, at)->value = at / S;
-            if (at <= nodes[i].until_us) {
-                good_run_event(EVENT_CONFIG_WRITTEN, GOOD_SUB2, at)->value =
-                    at / S - nodes[i].behind_s;
-            }
-        }
+        sub2_trails(nodes[i].behind_s, nodes[i].until_us);
         if (nodes[i].late) {
             expect("pgb had no provider");
+        } else {
+            expect_excuse("catching up");
+        }
+    }
+}
+
+TEST(test_redundancy__a_node_owes_its_services_once_it_has_caught_up)
+{
+    static const struct {
+        int64_t behind_s, until_us;
+        bool late;
+    } nodes[] = {{5, GOOD_END, false}, {0, GOOD_END, true}, {5, 40 * S, true}};
+
+    for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
+        begin();
+        sub2_returns_without_callmanager();
+        sub2_trails(nodes[i].behind_s, nodes[i].until_us);
+        if (nodes[i].late) {
+            expect("sub2 had no CallManager");
         } else {
             expect_excuse("catching up");
         }
