@@ -57,8 +57,8 @@ static bool goes_on(const struct event *routed, const struct event *e)
     }
 }
 
-/* Whether the event is of a phone from which the call has returned. On a slow
- * link, that phone stops ringing only after the next one has begun. */
+/* Whether the event is of a phone from which the call has returned. On a slow link, that phone
+ * stops ringing only after the next one has begun. */
 static bool is_of_earlier_ring(const struct history *h, const struct event *event)
 {
     EVENTS_EACH (e, history_call_events(h, event->call)) {

@@ -60,7 +60,7 @@ static void sub2_returns_without_callmanager(void)
     good_run_event(EVENT_LEASE_GOT, GOOD_SUB2, 21 * S);
 }
 
-/* sub1 applies a write each second. sub2 does so `behind_s` later, and stands still after `until`. */
+/* sub1 applies a write each second. sub2 does so `behind_s` later, but only up to `until`. */
 static void sub2_trails(int64_t behind_s, int64_t until)
 {
     for (int64_t at = 10 * S; at <= GOOD_END; at += S) {
