@@ -5,7 +5,7 @@
 #
 # The lower version is that of the Debian machines that build rehome for themselves (docs/development/style.md#c).
 cmake_minimum_required(VERSION 3.25...4.4)
-project(rehome VERSION 2.0.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
+project(rehome VERSION 2.1.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
 
 option(BUILD_TESTING "build the tests, too" ON)
 enable_testing()
