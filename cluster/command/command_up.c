@@ -343,7 +343,7 @@ int command_down(const struct options *o, struct view *s)
     struct workdir workdir;
     json_t *verdict = NULL;
     outcome_need(workdir_find(&workdir));
-    cluster_run_sweep(&workdir);
+    workdir_sweep(&workdir);
 
     /* A cluster with damaged state files is stopped all the same; the error is returned last. */
     int load_code = workdir_choose(o->cluster, c);

@@ -1,12 +1,12 @@
 #include "cluster/command/fault_progress.h"
 
+#include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/host/controller_wait.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/query/cluster_view_outage.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
@@ -252,23 +252,6 @@ static void await_machines(const struct cluster *c, uint64_t procs)
     machines_await_late(c, procs);
 }
 
-/* The folder of the target may have been taken away while the fault lasted. */
-static int undo_if_admitted(const struct view *s, const struct fault *f)
-{
-    const struct cluster *c = &s->cluster;
-    const uint64_t node =
-        proc_set_of(topology_proc_named(&c->topology, f->target)) & design_nodes(&c->topology);
-
-    if (disk_loss_find(c, node) != 0) {
-        struct cluster_status *now = memory_new(1, sizeof *now);
-        status_poll_run(s->client, c, PATIENT_MS, now);
-        const int code = admission_of_some(c, now, node);
-        free(now);
-        TRY(code);
-    }
-    return break_undo(s->client, c, f->id);
-}
-
 int fault_progress_undo(const struct view *s, const struct fault *faults, uint32_t n)
 {
     const struct cluster *c = &s->cluster;
@@ -282,7 +265,7 @@ int fault_progress_undo(const struct view *s, const struct fault *faults, uint32
             await_machines(c, faults_affected(&c->topology, &faults[i]));
         }
 
-        const int one = undo_if_admitted(s, &faults[i]);
+        const int one = break_undo(s->client, c, faults[i].id);
         if (code == OUTCOME_DONE) {
             code = one;
         }

@@ -1,4 +1,4 @@
-rehome_library(main_common SOURCES main_common.c main_identity.c USES runtime config)
+rehome_library(main_common SOURCES main_common.c main_folder.c main_identity.c USES runtime config)
 target_compile_definitions(rehome_main_common PRIVATE REHOME_VERSION="${PROJECT_VERSION}")
 
 rehome_program(rehome-fleet DESTINATION ${REHOME_DAEMON_DIR}

@@ -3,6 +3,7 @@
 
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
+#include "node/main/main_folder.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/state.h"
 
@@ -101,6 +102,7 @@ int main(int argc, char **argv)
     }
 
     p.driver = main_begin(argc, argv, PROC_ICM, &p.options);
+    main_folder_end_first_start(&p.options);
     icm_process_init(&p.icm, &p.options.topology, p.options.self, driver_world(p.driver),
                      loop_wall_us() - loop_now().us);
     struct process process = icm_process_entries(&p.icm);

@@ -3,11 +3,13 @@
 #include "node/base/plant.h"
 #include "node/base/wiped.h"
 #include "node/config/topology_file.h"
+#include "node/main/main_folder.h"
 #include "node/main/main_identity.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/notify.h"
 #include "node/runtime/os/state.h"
 #include "node/runtime/os/std_fds.h"
+#include "node/runtime/store/logger.h"
 #include "node/runtime/store/store_pin.h"
 #include "node/runtime/zmq/listener.h"
 
@@ -198,6 +200,30 @@ int main_exit_code(enum err err)
     }
 }
 
+static bool has_call_records(const struct main_options *options)
+{
+    char path[PATH_MAX];
+    struct stat st;
+    snprintf(path, sizeof path, "%s/" LOGGER_FILE, options->state_dir);
+    return stat(path, &st) == 0 ? st.st_size > 0 : errno != ENOENT;
+}
+
+/* The driver makes a missing database, so its loss must be noted before. */
+static int prepare_folder(struct main_options *options, enum proc_kind kind)
+{
+    if (mkdir(options->state_dir, 0700) != 0 && errno != EEXIST) {
+        fprintf(stderr, "%s cannot be made; look at the folder above it\n", options->state_dir);
+        return EX_IOERR;
+    }
+
+    TRY(main_identity_check(options));
+    options->was_empty = !state_marker_exists(options->state_dir, STATE_COUNT_FILE);
+    if (kind == PROC_ICM && !has_call_records(options) && main_folder_is_lost(options)) {
+        return main_folder_abstain(options);
+    }
+    return EX_OK;
+}
+
 static int make_driver(struct main_options *options, enum proc_kind kind)
 {
     log_setup(options->name, LOG_INFO);
@@ -221,12 +247,7 @@ static int make_driver(struct main_options *options, enum proc_kind kind)
         return EX_CONFIG;
     }
 
-    if (mkdir(options->state_dir, 0700) != 0 && errno != EEXIST) {
-        fprintf(stderr, "%s cannot be made; look at the folder above it\n", options->state_dir);
-        return EX_IOERR;
-    }
-
-    TRY(main_identity_check(options));
+    TRY(prepare_folder(options, kind));
 
     listener_raise_limit();
     enum err err = driver_new(&config, &served);
@@ -237,6 +258,7 @@ static int make_driver(struct main_options *options, enum proc_kind kind)
     }
 
     TRY(main_identity_stamp(options, driver_keys(served)));
+    TRY(main_folder_watch(options, served));
 
     const int numbers[2] = {SIGTERM, SIGINT};
     for (unsigned i = 0; i < 2; i++) {

@@ -18,6 +18,7 @@ struct main_options {
     struct proc_id self;
     struct identity identity;
     bool host_knows_cluster; /* its id is from the file beside the topology */
+    bool was_empty;          /* no process had started in the folder before this one */
 };
 
 /* Reads the options and the topology, makes the driver, and lets SIGTERM and SIGINT stop it.

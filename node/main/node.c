@@ -8,6 +8,7 @@
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
 #include "node/main/main_common.h"
+#include "node/main/main_folder.h"
 #include "node/main/main_identity.h"
 #include "node/main/node_state.h"
 #include "node/replica/replica_rejoin.h"
@@ -16,6 +17,7 @@
 #include "node/runtime/os/state.h"
 #include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_disk.h"
+#include "node/runtime/raft/raft_reached.h"
 #include "node/runtime/sip_secrets.h"
 #include "node/runtime/zmq/curve_keys.h"
 
@@ -173,7 +175,9 @@ static void note_vote(struct program *p)
     if (!p->joined) {
         p->node->failure = ERR_IO;
         p->node->ended = true;
+        return;
     }
+    main_folder_end_first_start(p->options);
 }
 
 static void note_caught_up(struct program *p)
@@ -267,6 +271,9 @@ static int prepare_folder(struct program *p, const struct main_options *options,
     p->state_dir = options->state_dir;
     TRY(node_state_prepare(options, p->folder, ret_starts, &p->era));
     p->joined = state_marker_exists(options->state_dir, JOINED);
+    if (p->joined) {
+        main_folder_end_first_start(options);
+    }
 
     if (mkdir(p->folder, 0700) != 0 && errno != EEXIST) {
         fprintf(stderr, "%s cannot be made: %s\n", p->folder, strerror(errno));
@@ -310,7 +317,9 @@ static int open_disk(struct program *p, const struct raft_greeting_peers *book)
 
     const struct raft_disk_config config = {.loop = driver_loop(p->driver),
                                             .folder = p->folder,
+                                            .state_dir = p->state_dir,
                                             .book = book,
+                                            .is_gone = main_folder_is_gone,
                                             .context = p,
                                             .peer_lost = on_peer_lost,
                                             .refused = on_refused,
@@ -359,6 +368,11 @@ static void close_all(struct program *p)
 /* Close the node after its loop has ended with `code`. Returns the exit code of the process. */
 static int shut_down(struct program *p, int code)
 {
+    /* libraft closes its segments by their names, which may now be those of another log. */
+    if (main_folder_is_gone()) {
+        _exit(EX_IOERR);
+    }
+
     const enum err failure = p->node->failure;
     if (p->why == ERR_IO) {
         /* libraft would retry the failed write forever, and never finish closing. */
@@ -476,6 +490,12 @@ int main(int argc, char **argv)
 {
     static struct main_options options;
     static struct program p;
+
+    /* For the command's look at a folder on another machine. */
+    if (argc == 3 && strcmp(argv[1], RAFT_REACHED_OPTION) == 0) {
+        return raft_reached_is_ahead(argv[2]) ? EXIT_SUCCESS : EXIT_FAILURE;
+    }
+
     p.driver = main_begin(argc, argv, PROC_NODE, &options);
     p.options = &options;
     p.node = memory_new(1, sizeof *p.node);

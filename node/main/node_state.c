@@ -1,14 +1,17 @@
 #include "node/main/node_state.h"
 
+#include "node/base/design.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"
 #include "node/base/wiped.h"
+#include "node/main/main_folder.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/os/state.h"
 #include "node/runtime/os/whole_file.h"
 #include "node/runtime/raft/raft_disk.h"
 #include "node/runtime/raft/raft_era.h"
 #include "node/runtime/raft/raft_install.h"
+#include "node/runtime/raft/raft_reached.h"
 #include "node/runtime/raft/raft_read.h"
 #include "node/runtime/raft/raft_start.h"
 
@@ -56,9 +59,18 @@ static int read_carried(const struct main_options *options, uint64_t roster, str
     return EX_OK;
 }
 
+/* The carried state may end before the log that it replaces, and is no old copy for that. */
+static void forget_reached(const struct main_options *options)
+{
+    if (state_marker_exists(options->state_dir, WIPED_REACHED_FILE)) {
+        state_marker_clear(options->state_dir, WIPED_REACHED_FILE);
+    }
+}
+
 static int install(const struct main_options *options, const char *folder,
                    const struct raft_image *carried)
 {
+    forget_reached(options);
     const enum err err = raft_install_image(folder, carried, &options->topology);
     if (err != ERR_OK) {
         return report(folder, "cannot take the carried state", err);
@@ -184,7 +196,8 @@ static int shed_lone_log(const struct main_options *options, const char *folder)
 /* The command sets such a log aside before it starts the node, but systemd does not. */
 static int refuse_copy(const struct main_options *options, const char *folder)
 {
-    if (!raft_disk_has_vote(folder) || !raft_start_differs(folder)) {
+    const bool behind = main_abstains(options) == NULL && raft_reached_is_ahead(options->state_dir);
+    if (!raft_disk_has_vote(folder) || !(behind || raft_start_differs(folder))) {
         return EX_OK;
     }
 
@@ -192,8 +205,28 @@ static int refuse_copy(const struct main_options *options, const char *folder)
              "event=raft_unusable reason=\"%s is not the log that the node last left, and an old "
              "copy could undo acknowledged entries\"",
              folder);
-    log_next("put its own log back; or, to get the log from the others: rehome start %s",
-             options->name);
+    log_next("put its own log back; or, to get the log from the others: mv '%s' '%s.old-%lld'; "
+             "rm -f '%s/" NODE_STATE_JOINED "'",
+             log_quote(folder).text, log_quote(folder).text, (long long)(loop_wall_us() / 1000000),
+             log_quote(options->state_dir).text);
+    return EX_DATAERR;
+}
+
+/* A node without a log may have voted and acknowledged entries, unless this is its first start. */
+static int notice_loss(const struct main_options *options, const char *folder, bool joined)
+{
+    if (joined || raft_disk_has_vote(folder) || !main_folder_is_lost(options)) {
+        return EX_OK;
+    }
+    if (design_nodes(&options->topology) != proc_set_of(options->self)) {
+        return main_folder_abstain(options);
+    }
+
+    log_line(LOG_ERROR,
+             "event=raft_unusable reason=\"%s holds no log, and no other node has one\" "
+             "remedy=\"put the folder back; or begin with an empty registry, as below\"",
+             folder);
+    log_next("touch '%s/" WIPED_FIRST_FILE "'", log_quote(options->state_dir).text);
     return EX_DATAERR;
 }
 
@@ -205,13 +238,14 @@ int node_state_prepare(const struct main_options *options, const char *folder,
         return report(folder, "cannot take the carried state", err);
     }
 
+    const bool joined = state_marker_exists(options->state_dir, NODE_STATE_JOINED);
     TRY(refuse_copy(options, folder));
+    TRY(notice_loss(options, folder, joined));
 
     const uint64_t roster = roster_hash(&options->topology);
     struct raft_image carried = {.snapshot = NULL};
     TRY(read_carried(options, roster, &carried));
 
-    const bool joined = state_marker_exists(options->state_dir, NODE_STATE_JOINED);
     const int code = follow_carried(options, folder, joined, roster, &carried);
     *ret_era = raft_image_era(&carried);
     ret_starts->v = carried.starts;

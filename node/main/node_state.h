@@ -8,7 +8,8 @@
 
 #define NODE_STATE_JOINED "joined" /* marker file: the node has stored a term and a vote */
 
-/* Install the carried state that lies beside the topology file, unless the folder has grown from it
+/* Refuse an old copy of the log, and make a node without one abstain (main_folder.h).
+ * Install the carried state that lies beside the topology file, unless the folder has grown from it
  * already. Then check the folder's stamp, or write one if it has none. Errors are logged.
  * Damage in the folder is left for raft_disk_check, which must follow. If the node has voted
  * before, a folder without a vote is left as it is, unless a new era begins.

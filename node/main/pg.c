@@ -1,8 +1,10 @@
 /* rehome-pg: one Peripheral Gateway side in the real world. */
 #include "node/process/pg.h"
 
+#include "node/base/wiped.h"
 #include "node/main/main_common.h"
 #include "node/runtime/cti_password.h"
+#include "node/runtime/os/state.h"
 
 #include <stdio.h>
 #include <sysexits.h>
@@ -30,6 +32,12 @@ int main(int argc, char **argv)
     static struct main_options options;
     static struct pg_process pg;
     struct driver *driver = main_begin(argc, argv, PROC_PG, &options);
+
+    /* A PG side waits for nobody. The marker has only let it open an old outbox (store_mark.h). */
+    if (main_abstains(&options) != NULL) {
+        state_marker_clear(options.state_dir, WIPED_ABSTAINS_FILE);
+    }
+
     if (!load_cti_password(&options)) {
         driver_free(&driver);
         return EX_CONFIG;

@@ -16,6 +16,7 @@ rehome_library(runtime_raft
         raft/raft_image.c
         raft/raft_install.c
         raft/raft_metadata.c
+        raft/raft_reached.c
         raft/raft_read.c
         raft/raft_stamp.c
         raft/raft_start.c
@@ -55,6 +56,7 @@ rehome_library(runtime
         store/rescue.c
         store/store.c
         store/store_file.c
+        store/store_mark.c
         store/store_outside.c
         store/store_pin.c
         zmq/certificate.c
@@ -76,6 +78,7 @@ rehome_test(sip_secrets USES runtime config PACKAGES cyaml yaml)
 rehome_test(raft_disk USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_greeting USES runtime_raft runtime)
 rehome_test(raft_install USES runtime_raft runtime TIMEOUT 60)
+rehome_test(raft_reached USES runtime_raft runtime PACKAGES uv TIMEOUT 60)
 rehome_test(raft_tcp USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(raft_watch USES runtime_raft runtime TIMEOUT 60)
 

@@ -15,8 +15,8 @@
 #define IDENTITY_FILE         "identity"
 #define IDENTITY_OF_LOG       "raft/" IDENTITY_FILE
 #define IDENTITY_CLUSTER_FILE "cluster.id"
-/* A stranger's files move into a folder whose name begins so. It is hidden, because a run takes
- * the events and records of all other folders. */
+/* A stranger's files move into a folder whose name begins so. It is hidden, so that a later
+ * sweep leaves it in place. */
 #define IDENTITY_ASIDE    ".foreign-"
 #define IDENTITY_TEXT_LEN (NAME_LEN + 64)
 

@@ -320,7 +320,7 @@ static int take_step(struct step *s)
     /* The last trim may have been killed before it had freed the disk. */
     TRY(punch_lines(s->c, s->t));
     TRY(punch_logs(s->c, s->budget));
-    s->use = budget_measure(s->c->folder);
+    s->use = budget_measure(s->c->folder, &s->c->topology);
     if (s->use.total < budget_share(s->budget, BUDGET_TRIM)) {
         return OUTCOME_DONE;
     }

@@ -66,7 +66,7 @@ static int64_t bytes_of(DIR *dir, const char *folder, const char *const *names)
     return bytes;
 }
 
-struct budget_use budget_measure(const char *cluster_dir)
+struct budget_use budget_measure(const char *cluster_dir, const struct topology *t)
 {
     static const char *const lines[] = {"events.jsonl", "calls.log", NULL};
     static const char *const of_process[] = {"log",        "sip.jsonl",         "sip.older.jsonl",
@@ -82,12 +82,11 @@ struct budget_use budget_measure(const char *cluster_dir)
         return use;
     }
 
-    for (const struct dirent *e = readdir(dir); e != NULL; e = readdir(dir)) {
-        if (e->d_name[0] != '.') {
-            use.lines += bytes_of(dir, e->d_name, lines);
-            use.total += bytes_of(dir, e->d_name, of_process);
-        }
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        use.lines += bytes_of(dir, t->procs[i].name, lines);
+        use.total += bytes_of(dir, t->procs[i].name, of_process);
     }
+    use.lines += bytes_of(dir, "operator", lines);
     use.total += use.lines + bytes_of(dir, "..", of_cluster);
 
     closedir(dir);

@@ -5,6 +5,8 @@
 
 #include "node/base/id.h"
 
+#include "node/base/topology.h"
+
 #include <jansson.h>
 #include <limits.h>
 
@@ -41,7 +43,7 @@ struct budget_use {
 bool budget_read(const char *cluster_dir, struct budget *ret);
 /* The text of the file, which the caller frees. */
 char *budget_text(const struct budget *b);
-struct budget_use budget_measure(const char *cluster_dir);
+struct budget_use budget_measure(const char *cluster_dir, const struct topology *t);
 int64_t budget_share(const struct budget *b, int percent);
 
 /* Read "500MB" or "2GB"; the B may be left out. false: it is no such size, or out of bounds. */

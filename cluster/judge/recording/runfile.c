@@ -6,7 +6,6 @@
 #include "node/base/memory.h"
 #include "node/database/database.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -16,7 +15,6 @@
 #include <unistd.h>
 
 #define VERSION     1
-#define DEPTH_MAX   5
 #define PATH_LEN    4096
 #define CHUNK_BYTES (1u << 20)
 #define PROMISES    "promises"
@@ -486,11 +484,18 @@ static enum err read_in_transaction(struct runfile *r, int fd, const char *path,
     return end;
 }
 
-static enum err follow_file(struct runfile *r, const char *path, const char *name, uint64_t *lines)
+/* The path of a file of one process. false: it is too long. */
+static bool path_of(const char *procs, const char *name, const char *file, char ret[PATH_LEN])
 {
-    bool is_event = strcmp(name, "events.jsonl") == 0;
-    if (!is_event && strcmp(name, "calls.log") != 0) {
-        return ERR_OK;
+    return snprintf(ret, PATH_LEN, "%s/%s/%s", procs, name, file) < PATH_LEN;
+}
+
+static enum err follow_file(struct runfile *r, const char *procs, const char *name, bool is_event,
+                            uint64_t *lines)
+{
+    char path[PATH_LEN];
+    if (!path_of(procs, name, is_event ? "events.jsonl" : "calls.log", path)) {
+        return ERR_IO;
     }
 
     int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -509,48 +514,28 @@ static enum err follow_file(struct runfile *r, const char *path, const char *nam
     return err;
 }
 
-static enum err walk(struct runfile *r, const char *dir, int depth,
-                     enum err (*found)(struct runfile *, const char *, const char *, uint64_t *),
-                     uint64_t *lines)
+/* Any other folder is the user's, such as sub1.bak, and would give each event twice. */
+static enum err follow_all(struct runfile *r, const char *procs, uint64_t *lines)
 {
-    DIR *d = opendir(dir);
-    enum err err = ERR_OK;
-    if (d == NULL) {
-        if (errno == ENOENT) {
-            return ERR_OK;
-        }
-        return ERR_IO;
-    }
-
-    for (struct dirent *e; err == ERR_OK && (e = readdir(d)) != NULL;) {
-        char path[PATH_LEN];
-        struct stat st = {.st_mode = (mode_t)DTTOIF(e->d_type)};
-        /* Skip a node's Raft log: it has many files, and no events. */
-        if (e->d_name[0] == '.' || (depth > 1 && strcmp(e->d_name, "raft") == 0) ||
-            snprintf(path, sizeof path, "%s/%s", dir, e->d_name) >= (int)sizeof path ||
-            (e->d_type == DT_UNKNOWN && lstat(path, &st) != 0)) {
-            continue;
-        }
-
-        if (S_ISDIR(st.st_mode) && depth < DEPTH_MAX) {
-            err = walk(r, path, depth + 1, found, lines);
-        } else if (S_ISREG(st.st_mode)) {
-            err = found(r, path, e->d_name, lines);
+    for (uint32_t i = 0; i < r->topology->procs_n; i++) {
+        const struct topology_proc *p = &r->topology->procs[i];
+        TRY(follow_file(r, procs, p->name, true, lines));
+        if (p->kind == PROC_FLEET) {
+            TRY(follow_file(r, procs, p->name, false, lines));
         }
     }
-    closedir(d);
-    return err;
+    return follow_file(r, procs, "operator", true, lines);
 }
 
-enum err runfile_follow(struct runfile *r, const char *dir, uint64_t *ret_lines)
+enum err runfile_follow(struct runfile *r, const char *procs, uint64_t *ret_lines)
 {
     uint64_t lines = 0;
     /* Offsets are stored by path. Resolve it, or a file reached by two paths would be read
      * twice. */
-    char *whole = realpath(dir, NULL);
-    enum err err = ERR_IO;
+    char *whole = realpath(procs, NULL);
+    enum err err = errno == ENOENT ? ERR_OK : ERR_IO;
     if (whole != NULL) {
-        err = walk(r, whole, 0, follow_file, &lines);
+        err = follow_all(r, whole, &lines);
     }
     free(whole);
 
@@ -562,28 +547,18 @@ enum err runfile_follow(struct runfile *r, const char *dir, uint64_t *ret_lines)
 
 /* -- Call records. -- */
 
-/* The name of the folder that holds the file; "" if it cannot be the name of a process. */
-static void folder_of(const char *path, char ret_name[NAME_LEN])
+static enum err copy_records(struct runfile *r, const char *procs, const char *logger,
+                             uint64_t *lines)
 {
-    const char *end = strrchr(path, '/');
-    const char *begin = end;
-    while (begin != NULL && begin > path && begin[-1] != '/') {
-        begin--;
+    char path[PATH_LEN], late[PATH_LEN];
+    if (!path_of(procs, logger, "icm.db", path) ||
+        !path_of(procs, logger, "icm.db" RUNFILE_LATE, late)) {
+        return ERR_IO;
     }
-    size_t len = begin != NULL ? (size_t)(end - begin) : 0;
-
-    ret_name[0] = '\0';
-    if (len > 0 && len < NAME_LEN && memchr(begin, '\'', len) == NULL) {
-        memcpy(ret_name, begin, len);
-        ret_name[len] = '\0';
+    if (access(path, F_OK) != 0) {
+        return errno == ENOENT ? ERR_OK : ERR_IO;
     }
-}
-
-static enum err copy_records(struct runfile *r, const char *path, const char *name, uint64_t *lines)
-{
-    char late[PATH_LEN + sizeof RUNFILE_LATE];
-    snprintf(late, sizeof late, "%s" RUNFILE_LATE, path);
-    if (strcmp(name, "icm.db") != 0 || access(late, F_OK) == 0) {
+    if (access(late, F_OK) == 0) {
         return ERR_OK;
     }
 
@@ -599,11 +574,11 @@ static enum err copy_records(struct runfile *r, const char *path, const char *na
     }
 
     /* The rows of both controller sides go into one table. An added column, Logger, holds the name
-     * of the side's folder. */
-    char sql[256 + TRIMMED_SQL_LEN], logger[NAME_LEN];
-    folder_of(path, logger);
-    snprintf(sql, sizeof sql, "%s SELECT *, '%s' AS Logger FROM icm.Termination_Call_Detail%s",
-             *lines == 0 ? "CREATE TABLE tcd AS" : "INSERT INTO tcd", logger, r->records);
+     * of the side. */
+    char sql[256 + TRIMMED_SQL_LEN];
+    sqlite3_snprintf(sizeof sql, sql,
+                     "%s SELECT *, %Q AS Logger FROM icm.Termination_Call_Detail%s",
+                     *lines == 0 ? "CREATE TABLE tcd AS" : "INSERT INTO tcd", logger, r->records);
     err = run_sql(r->db, sql);
     enum err detached = run_sql(r->db, "DETACH icm");
     *lines += err == ERR_OK;
@@ -624,7 +599,14 @@ enum err runfile_records_where(struct runfile *r, const char *dir, const char *c
     char n[32];
     r->records = clause;
     TRY(run_sql(r->db, "DROP TABLE IF EXISTS tcd"));
-    TRY(walk(r, dir, 0, copy_records, &databases));
+
+    char procs[PATH_LEN];
+    snprintf(procs, sizeof procs, "%s/proc", dir);
+    for (uint32_t i = 0; i < r->topology->procs_n; i++) {
+        if (r->topology->procs[i].kind == PROC_ICM) {
+            TRY(copy_records(r, procs, r->topology->procs[i].name, &databases));
+        }
+    }
 
     snprintf(n, sizeof n, "%llu", (unsigned long long)databases);
     return runfile_meta_set(r, RUNFILE_META_LOGGERS, n);

@@ -52,17 +52,17 @@ MUST_CHECK enum err runfile_open(const char *path, const struct topology *topolo
 MUST_CHECK enum err runfile_open_read_only(const char *path, struct runfile **ret_runfile);
 void runfile_free(struct runfile **runfile);
 
-/* Read what was added to the event files and call logs below `dir` (a cluster's folder) since the
- * last time. `*ret_lines` (may be NULL) counts the new lines.
+/* Read what was added to the event files and call logs of the topology's processes since the last
+ * time. `procs` holds their folders. `*ret_lines` (may be NULL) counts the new lines.
  * Errors   ERR_IO  a file or the run file failed; lines already read are kept */
-MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *dir, uint64_t *ret_lines);
+MUST_CHECK enum err runfile_follow(struct runfile *runfile, const char *procs, uint64_t *ret_lines);
 /* Add one event or leg that comes from no file. */
 MUST_CHECK enum err runfile_event(struct runfile *runfile, const struct event *event);
 MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_leg *leg);
 /* Write a copy of the run file to a new file. */
 MUST_CHECK enum err runfile_copy(struct runfile *runfile, const char *path);
-/* Copy the call records of every icm.db below `dir`, replacing the earlier copies. A database is
- * skipped if the file icm.db.late marks it as older than the events beside it. */
+/* Copy the call records of the controller sides in `dir`, a cluster's folder, replacing the earlier
+ * copies. A database is skipped if the file icm.db.late marks it as older than the events beside it. */
 MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
 /* The same for the records that an SQL clause such as trimmed_records chooses. */
 MUST_CHECK enum err runfile_records_where(struct runfile *runfile, const char *dir,

@@ -487,7 +487,7 @@ enum err trimmed_collect(struct runfile *r, const struct topology *topology,
 
     /* A trim during the reading may have punched out lines that were not read yet. */
     for (int i = 0; i < TRIES_MAX; i++) {
-        TRY(runfile_follow(r, cluster_dir, NULL));
+        TRY(runfile_follow(r, procs, NULL));
         TRY(catch_up(r, topology, procs, false, &changed));
         if (!changed) {
             return ERR_OK;

@@ -1,5 +1,6 @@
 rehome_library(breaking
     SOURCES
+        admission.c
         break.c
         break_describe.c
         cut_parts.c
@@ -14,8 +15,9 @@ rehome_library(breaking
         narrate.c
         reconcile.c
         target.c
-    USES operator)
+    USES operator state)
 
+rehome_test(admission USES breaking site TIMEOUT 120)
 rehome_test(break USES breaking TIMEOUT 60)
 rehome_test(cut_parts USES breaking)
 rehome_test(target USES breaking)

@@ -4,6 +4,7 @@
 #include "cluster/lab/breaking/fault_log.h"
 #include "cluster/lab/breaking/injection.h"
 #include "cluster/lab/breaking/reconcile.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
@@ -17,7 +18,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define STOP_MS     5000
 #define POLL_MS     2
@@ -29,7 +29,7 @@
 struct work {
     struct operator_client *client;
     const struct cluster *cluster;
-    int lock;
+    bool locked;
     struct faults all;
 };
 
@@ -180,20 +180,20 @@ static int settle(struct work *w)
 static void end(struct work *w)
 {
     faults_free(&w->all);
-    if (w->lock >= 0) {
-        close(w->lock);
+    if (w->locked) {
+        cluster_lock_release();
     }
 }
 
-/* Lock and read the list of faults. From here on, ^C and a closed output pipe do not end the
+/* Lock the cluster, and read its faults. From here on, ^C and a closed output pipe do not end the
  * command before its work is complete. The caller calls end(), also after an error. */
 static int begin(struct work *w, struct operator_client *o, const struct cluster *c)
 {
-    *w = (struct work){.client = o, .cluster = c, .lock = -1};
+    *w = (struct work){.client = o, .cluster = c};
+    TRY(cluster_lock_take(c));
+    w->locked = true;
     tick_catch_interrupts();
 
-    TRY(faults_lock(c, &w->lock));
-    TRY(workdir_check_still_up(c));
     TRY(faults_read(c, &w->all));
     return settle(w);
 }
@@ -214,7 +214,7 @@ static bool has_returned(const struct cluster *c)
 
 static void settle_if_needed(const struct cluster *c, bool verify)
 {
-    struct work w = {.cluster = c, .lock = -1};
+    struct work w = {.cluster = c};
     bool needed = c->up && has_returned(c);
     bool covered = false;
     (void)faults_read(c, &w.all);
@@ -225,10 +225,10 @@ static void settle_if_needed(const struct cluster *c, bool verify)
 
     if (needed || (verify && covered && workdir_running(&c->workdir, c->name))) {
         /* If the lock is held, the other command is still at work and was not killed. */
-        w.lock = faults_try_lock(c);
+        w.locked = cluster_lock_try(c);
     }
 
-    if (w.lock >= 0) {
+    if (w.locked) {
         faults_free(&w.all);
         tick_catch_interrupts();
         if (faults_read(c, &w.all) == OUTCOME_DONE) {
@@ -750,9 +750,8 @@ void break_note_stops(const struct cluster *c, const struct fault *faults, uint3
     }
 
     /* Another command may be starting the process again, which marks its folder too. */
-    int lock = -1;
-    if (stopped != 0 && faults_lock(c, &lock) == OUTCOME_DONE) {
+    if (stopped != 0 && cluster_lock_take(c) == OUTCOME_DONE) {
         disk_loss_note_stops(c, stopped & ~faults_on_disks(c), stopped);
-        close(lock);
+        cluster_lock_release();
     }
 }

@@ -1,6 +1,6 @@
 /* break: make and undo a fault atomically, despite interruptions and concurrent commands.
  *
- *   1. lock the list of faults; finish any killed command's work; check the hosts (reconcile.h)
+ *   1. lock the cluster; finish any killed command's work; check the hosts (reconcile.h)
  *   2. save the intent in the list        nothing is done if that fails
  *   3. do it                              (injection.h)
  *   4. log its time for the judges        (fault_log.h)

@@ -1,6 +1,7 @@
 #include "cluster/lab/breaking/degrade.h"
 
 #include "cluster/lab/breaking/reconcile.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/retry_note.h"
 #include "node/base/design.h"
 
@@ -93,7 +94,7 @@ bool degrade_find_delay(const struct cluster *c, struct fault *ret)
     return true;
 }
 
-/* Begin or end the noted delay, if there is one. The caller holds the fault lock. */
+/* Begin or end the noted delay, if there is one. The caller holds the cluster's lock. */
 static int set_delay(const struct cluster *c, const struct faults *all, enum fault_step step)
 {
     struct fault delay;
@@ -111,8 +112,7 @@ static int set_delay(const struct cluster *c, const struct faults *all, enum fau
 
 static int lock_and_set_delay(const struct cluster *c, enum fault_step step)
 {
-    int lock = -1;
-    TRY(faults_lock(c, &lock));
+    TRY(cluster_lock_take(c));
 
     struct faults all;
     int code = faults_read(c, &all);
@@ -121,7 +121,7 @@ static int lock_and_set_delay(const struct cluster *c, enum fault_step step)
     }
 
     faults_free(&all);
-    close(lock);
+    cluster_lock_release();
     return code;
 }
 

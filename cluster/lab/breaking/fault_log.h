@@ -2,7 +2,7 @@
  * proc/operator/events.jsonl. Judges, stories and `rehome events` read it.
  *
  * A cut is logged for every process in either part. The lines of one entry are written together or
- * not at all, and only by the holder of the fault lock. */
+ * not at all, and only by the holder of the cluster's lock. */
 #ifndef CLUSTER_LAB_BREAKING_FAULT_LOG_H
 #define CLUSTER_LAB_BREAKING_FAULT_LOG_H
 

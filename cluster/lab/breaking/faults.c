@@ -14,10 +14,6 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#define LOCK_MS      30000 /* how long a command may take to inject or undo one fault */
-#define LOCK_TELL_MS 1000  /* after this wait, print what the command is waiting for */
-#define LOCK_POLL_MS 5
-
 static const char *const steps[] = {[FAULT_BEGINS] = "begins", [FAULT_ENDS] = "ends"};
 
 static void path_of(const struct cluster *c, char *ret, size_t size)
@@ -336,47 +332,6 @@ void faults_forget(const struct cluster *c)
     if (none.last_id == 0 || write_list(c, &none) != ERR_OK) {
         unlink(path); /* there is no number to keep, or the disk is full */
     }
-}
-
-int faults_try_lock(const struct cluster *c)
-{
-    char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, "faults.lock");
-    int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
-        int error = errno;
-        close(fd);
-        errno = error;
-        fd = -1;
-    }
-    return fd;
-}
-
-int faults_lock(const struct cluster *c, int *ret_lock)
-{
-    const int64_t began_us = tick_now_us();
-    const int64_t wait_us = (int64_t)LOCK_MS * 1000 * slowdown_of(&c->topology);
-    bool told = false;
-    while ((*ret_lock = faults_try_lock(c)) < 0) {
-        const int64_t waited_us = tick_now_us() - began_us;
-        if (errno != EWOULDBLOCK && errno != EINTR) {
-            return outcome_errno(OUTCOME_IO, errno, "cannot lock the list of faults in %s",
-                                 c->folder);
-        }
-        if (waited_us > wait_us) {
-            return outcome_error(OUTCOME_TIMEOUT, "wait for it, or end it",
-                                 "another command has been working on a fault for %lld s; it "
-                                 "holds %s/faults.lock",
-                                 (long long)(waited_us / 1000000), c->folder);
-        }
-
-        if (!told && waited_us > LOCK_TELL_MS * 1000) {
-            told = true;
-            outcome_progress("another command is injecting or healing a fault; waiting for it");
-        }
-        tick_sleep_ms(LOCK_POLL_MS);
-    }
-    return OUTCOME_DONE;
 }
 
 /* -- Texts. -- */

@@ -57,12 +57,6 @@ const char *faults_name(const struct fault *f);
 /* What its events record. */
 struct fault_event faults_describe(const struct fault *f);
 
-/* Lock the list and the state that depends on it; other commands wait. Closing the descriptor
- * releases the lock. Prints any error (OUTCOME_TIMEOUT: the lock was held for too long). */
-MUST_CHECK int faults_lock(const struct cluster *c, int *ret_lock);
-/* As faults_lock, without waiting or printing: -1 if the lock is held or cannot be taken
- * (errno). */
-int faults_try_lock(const struct cluster *c);
 /* Read the list, which the caller frees. If the file is unreadable, prints an error and gives an
  * empty list. */
 int faults_read(const struct cluster *c, struct faults *ret);

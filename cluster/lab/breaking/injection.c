@@ -1,5 +1,6 @@
 #include "cluster/lab/breaking/injection.h"
 
+#include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
@@ -124,7 +125,10 @@ static enum err ask_status(struct operator_client *o, struct proc_id target, uin
 
 static int start(const struct cluster *c, struct proc_id id)
 {
-    return proc_set_has(faults_on_disks(c), id) ? proc_start_unmarked(c, id) : proc_start(c, id);
+    if (proc_set_has(faults_on_disks(c), id)) {
+        return proc_start_unmarked(c, id, admission_of_start);
+    }
+    return proc_start(c, id, admission_of_start);
 }
 
 int injection_wake(const struct cluster *c, struct proc_id target)

@@ -5,7 +5,7 @@
  * A machine that does not answer is named, and is no error. If it misses a change, it is behind
  * (machines.h) until it is set as a whole.
  *
- * The caller holds the fault lock. Functions that return an int print any error. */
+ * The caller holds the cluster's lock. Functions that return an int print any error. */
 #ifndef CLUSTER_LAB_BREAKING_RECONCILE_H
 #define CLUSTER_LAB_BREAKING_RECONCILE_H
 

@@ -7,6 +7,7 @@ rehome_library(host
         backend_ssh.c
         build_id.c
         clocks.c
+        cluster_lock.c
         bundled_files.c
         controller_wait.c
         deploy.c

@@ -210,7 +210,7 @@ void disk_budget_look(const struct cluster *c, struct disk_budget_state *s)
     }
 
     *s = (struct disk_budget_state){.budget_bytes = b.bytes,
-                                    .used_bytes = budget_measure(c->folder).total,
+                                    .used_bytes = budget_measure(c->folder, &c->topology).total,
                                     .free_bytes = workdir_free_bytes(c->folder)};
     look_at_trims(c, s);
 

@@ -39,7 +39,7 @@ enum disk_case disk_case_of(const struct disk_case_facts *f)
     if (disk_case_is_copy(f->mark) || is_behind(f)) {
         return DISK_CASE_OLD;
     }
-    if (disk_case_is_copy(f->log_mark)) {
+    if (disk_case_is_copy(f->log_mark) || f->log_is_behind) {
         return DISK_CASE_OLD_LOG;
     }
     if (f->abstains) {

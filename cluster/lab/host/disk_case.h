@@ -30,6 +30,7 @@ struct disk_case_facts {
 
     /* From the folder. */
     bool stamped, foreign, empty, abstains, has_log;
+    bool log_is_behind; /* it ends before the place that the folder has noted (raft_reached.h) */
     enum start_mark mark, log_mark;
     uint64_t count; /* of its starts; 0: unknown */
     struct disk_witness_place last;

@@ -103,6 +103,7 @@ static void take_log(const json_t *marks, const struct proc_folder_view *v, stru
     look->facts.has_log = look->log_in_place || look->log_gone || v->at[sign].exists;
 
     if (look->log_in_place) {
+        look->facts.log_is_behind = v->log_is_behind;
         look->facts.log_mark = judge_mark(marks, v, LOG_MARK, look);
         look->marks_differ = strcmp(v->at[LOG_MARK].text, look->mark) != 0;
     }

@@ -230,6 +230,7 @@ static int end_release(const struct cluster *c, struct proc_id id)
 
     if (!look.log_in_place && look.log_aside && is_only_voter_of_era(c, id)) {
         struct proc_folder_job job = {0};
+        proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_REACHED_FILE, NULL);
         proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_OLD_LOG "/" IDENTITY_FILE, NULL);
         proc_folder_add(&job, PROC_FOLDER_MOVE, WIPED_OLD_LOG, DISK_LOOK_LOG);
         TRY(proc_folder_change(c, id, &job, "put the old log back"));
@@ -237,6 +238,7 @@ static int end_release(const struct cluster *c, struct proc_id id)
     }
 
     struct proc_folder_job job = {0};
+    proc_folder_add(&job, PROC_FOLDER_WRITE, WIPED_FIRST_FILE, "");
     proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_ABSTAINS_FILE, NULL);
     TRY(proc_folder_change(c, id, &job, "let the node vote"));
 
@@ -365,45 +367,6 @@ static int check_readable(const struct cluster *c, const struct disk_look *look)
                          backend_of(c)->away ? look->unreadable : path, look->own.name);
 }
 
-int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound)
-{
-    struct disk_look look;
-    TRY(disk_look_at_one(c, id, &look));
-    if (!look.answered) { /* a disk whose server has died hides the folder */
-        TRY(script_disk(c, proc_set_of(id), "unmount"));
-        TRY(disk_look_at_one(c, id, &look));
-    }
-    if (mark_sound) {
-        TRY(check_readable(c, &look));
-    }
-
-    /* The undo of a timed fault comes here without a look at the other folders. */
-    const bool newly_lost =
-        disk_look_loss(&look) != NULL && disk_case_of(&look.facts) != DISK_CASE_ABSTAINS;
-    if (newly_lost) {
-        TRY(disk_plan_check_now(c, proc_set_of(id)));
-    }
-
-    tell_loss(&look);
-    TRY(carry_out(c, id, &look));
-    if (newly_lost || (mark_sound && takes_mark(&look))) {
-        const uint64_t marked = proc_set_of(id) & script_disks(&c->topology);
-        TRY(start_mark_renew(c, marked, marked));
-    }
-
-    if (is_released(c, id)) {
-        TRY(end_release(c, id));
-    }
-    if (!backend_of(c)->away) {
-        char path[WORKDIR_PATH_MAX];
-        disk_witness_link(c, id);
-        (void)unlink(late_path(c, id, path));
-    }
-    return OUTCOME_DONE;
-}
-
-/* -- Starting a stopped cluster. -- */
-
 static int keep_cluster_id(const struct cluster *c, uint64_t id)
 {
     if (id != 0 && id == disk_look_cluster_id(c)) {
@@ -423,6 +386,91 @@ static int keep_cluster_id(const struct cluster *c, uint64_t id)
     }
     return backend_of(c)->away ? deploy_all(c) : OUTCOME_DONE;
 }
+
+/* A process with an empty folder would make up an id of its own, and its peers would refuse it. */
+static int restore_cluster_id(const struct cluster *c)
+{
+    if (disk_look_cluster_id(c) != 0) {
+        return OUTCOME_DONE;
+    }
+
+    struct disk_plan *plan = disk_plan_new(c, false);
+    const uint64_t id = plan->cluster_id;
+    free(plan);
+    return id != 0 ? keep_cluster_id(c, id) : OUTCOME_DONE;
+}
+
+/* Without this marker, a daemon takes the lack of a log or a database for a loss. */
+static int declare_first_start(const struct cluster *c, struct proc_id id,
+                               const struct disk_look *look)
+{
+    const enum proc_kind kind = look->facts.kind;
+    const bool has_state = kind == PROC_NODE ? look->log_in_place : look->facts.has_log;
+
+    struct proc_folder_job job = {0};
+    if (wiped_may_abstain(kind) && !has_state && !look->log_gone &&
+        disk_case_of(&look->facts) == DISK_CASE_SOUND) {
+        proc_folder_add(&job, PROC_FOLDER_WRITE, WIPED_FIRST_FILE, "");
+    }
+    return proc_folder_change(c, id, &job, "declare the first start");
+}
+
+static int look_before_start(const struct cluster *c, struct proc_id id, struct disk_look *ret)
+{
+    TRY(disk_look_at_one(c, id, ret));
+    if (!ret->answered) { /* a disk whose server has died hides the folder */
+        TRY(script_disk(c, proc_set_of(id), "unmount"));
+        TRY(disk_look_at_one(c, id, ret));
+    }
+    return OUTCOME_DONE;
+}
+
+/* For another machine, this is where its events are fetched to. */
+static int make_folder_here(const struct cluster *c, struct proc_id id)
+{
+    char folder[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
+    return access(folder, F_OK) != 0 && errno == ENOENT ? workdir_make_folder(folder)
+                                                        : OUTCOME_DONE;
+}
+
+int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound,
+                      proc_admit *admit)
+{
+    struct disk_look look;
+    TRY(restore_cluster_id(c));
+    TRY(look_before_start(c, id, &look));
+    if (mark_sound) {
+        TRY(check_readable(c, &look));
+    }
+
+    const bool newly_lost =
+        disk_look_loss(&look) != NULL && disk_case_of(&look.facts) != DISK_CASE_ABSTAINS;
+    if (newly_lost && admit != NULL) {
+        TRY(admit(c, proc_set_of(id)));
+    }
+
+    TRY(make_folder_here(c, id));
+    tell_loss(&look);
+    TRY(carry_out(c, id, &look));
+    if (newly_lost || (mark_sound && takes_mark(&look))) {
+        const uint64_t marked = proc_set_of(id) & script_disks(&c->topology);
+        TRY(start_mark_renew(c, marked, marked));
+    }
+
+    TRY(declare_first_start(c, id, &look));
+    if (is_released(c, id)) {
+        TRY(end_release(c, id));
+    }
+    if (!backend_of(c)->away) {
+        char path[WORKDIR_PATH_MAX];
+        disk_witness_link(c, id);
+        (void)unlink(late_path(c, id, path));
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- Starting a stopped cluster. -- */
 
 /* The marks change last and at once, so an interrupted `up` leaves a copy that is still whole. */
 static int accept_copy(const struct cluster *c, const struct disk_plan *plan)
@@ -444,6 +492,11 @@ static int accept_copy(const struct cluster *c, const struct disk_plan *plan)
         if (look->facts.foreign) {
             proc_folder_add(&job, PROC_FOLDER_WRITE, IDENTITY_FILE,
                             identity_format(&look->own, line));
+        }
+
+        /* The copy of a running node has its files from several moments. */
+        if (look->facts.kind == PROC_NODE) {
+            proc_folder_add(&job, PROC_FOLDER_REMOVE, WIPED_REACHED_FILE, NULL);
         }
         TRY(proc_folder_change(c, id, &job, "stamp the folder"));
     }

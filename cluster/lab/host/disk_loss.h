@@ -9,13 +9,16 @@
 #define CLUSTER_LAB_HOST_DISK_LOSS_H
 
 #include "cluster/lab/host/disk_plan.h"
+#include "cluster/lab/host/proc.h"
 
 /* Call before a stopped cluster starts, when the plan has been admitted. Give the cluster its id,
  * accept folders that were put back together, and give all sound ones the same new mark. */
 MUST_CHECK int disk_loss_settle(const struct cluster *c, const struct disk_plan *plan);
 /* Call before each start of a process, and before its disk is mounted. A folder that was lost
- * always gets a new mark (start_mark.h), and a sound one only with `mark_sound`. */
-MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound);
+ * always gets a new mark (start_mark.h), and a sound one only with `mark_sound`. For `admit`, see
+ * proc_start. */
+MUST_CHECK int disk_loss_prepare(const struct cluster *c, struct proc_id id, bool mark_sound,
+                                 proc_admit *admit);
 /* Call when processes have started, so that a folder from before is known to be old. */
 void disk_loss_note_starts(const struct cluster *c, uint64_t procs);
 /* Call when the processes `stopped` have ended, so that a copy from while they ran is known to be

@@ -86,19 +86,21 @@ static uint64_t find_copy(const struct topology *t, const struct disk_look at[],
     return copy;
 }
 
-/* A cluster takes the id of its folders if it has lost its own. It also does if they were put back
- * from another, such as itself before `down --destroy`. */
+/* A cluster that has lost its id takes that of its folders. */
+static void look_for_id(const struct cluster *c, struct disk_plan *plan)
+{
+    const struct topology *t = &c->topology;
+    const uint64_t of_disks = commonest_id(t, plan->at, script_disks(t));
+    plan->cluster_id = of_disks != 0 ? of_disks : commonest_id(t, plan->at, proc_set_all(t));
+    if (plan->cluster_id != 0) {
+        disk_look_at(c, plan->cluster_id, proc_set_all(t), plan->at);
+    }
+}
+
+/* So does one whose folders were put back from another, such as itself before `down --destroy`. */
 static void look_for_copy(const struct cluster *c, struct disk_plan *plan)
 {
     const struct topology *t = &c->topology;
-    if (plan->cluster_id == 0) {
-        const uint64_t of_disks = commonest_id(t, plan->at, script_disks(t));
-        plan->cluster_id = of_disks != 0 ? of_disks : commonest_id(t, plan->at, proc_set_all(t));
-        if (plan->cluster_id != 0) {
-            disk_look_at(c, plan->cluster_id, proc_set_all(t), plan->at);
-        }
-    }
-
     const uint64_t of_nodes = commonest_id(t, plan->at, design_nodes(t));
     const uint64_t of_copy = of_nodes != 0 ? of_nodes : plan->cluster_id;
     plan->restored = find_copy(t, plan->at, of_copy);
@@ -130,6 +132,9 @@ struct disk_plan *disk_plan_new(const struct cluster *c, bool stopped)
     struct disk_plan *plan = memory_new(1, sizeof *plan);
     plan->cluster_id = disk_look_cluster_id(c);
     disk_look_at(c, plan->cluster_id, proc_set_all(&c->topology), plan->at);
+    if (plan->cluster_id == 0) {
+        look_for_id(c, plan);
+    }
     if (stopped) {
         look_for_copy(c, plan);
     }

@@ -10,7 +10,6 @@
 #include "node/base/proc_set.h"
 #include "node/runtime/os/log.h"
 
-#include <errno.h>
 #include <libgen.h>
 #include <signal.h>
 #include <stdio.h>
@@ -63,30 +62,24 @@ bool proc_stat_parse(const char *text, struct proc_stat *ret)
     return true;
 }
 
-static int start(const struct cluster *c, struct proc_id id, bool mark)
+static int start(const struct cluster *c, struct proc_id id, bool mark, proc_admit *admit)
 {
-    char folder[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, topology_name(&c->topology, id), "", folder, sizeof folder);
-    if (access(folder, F_OK) != 0 && errno == ENOENT) {
-        TRY(workdir_make_folder(folder));
-    }
-
     if (backend_of(c)->away && c->up) { /* otherwise `up` has just deployed it */
         TRY(deploy_if_missing(c, id));
     }
-    TRY(disk_loss_prepare(c, id, mark));
+    TRY(disk_loss_prepare(c, id, mark, admit));
     TRY(script_disk(c, proc_set_of(id), "mount"));
     return backend_of(c)->procs->start(c, id);
 }
 
-int proc_start(const struct cluster *c, struct proc_id id)
+int proc_start(const struct cluster *c, struct proc_id id, proc_admit *admit)
 {
-    return start(c, id, true);
+    return start(c, id, true, admit);
 }
 
-int proc_start_unmarked(const struct cluster *c, struct proc_id id)
+int proc_start_unmarked(const struct cluster *c, struct proc_id id, proc_admit *admit)
 {
-    return start(c, id, false);
+    return start(c, id, false, admit);
 }
 
 enum proc_state proc_read(const struct cluster *c, const char *name, struct proc_pid *ret)

@@ -39,11 +39,17 @@ enum proc_state proc_read(const struct cluster *c, const char *name, struct proc
 /* Whether the process was started since the cluster came up and has exited, as opposed to being
  * unreachable. */
 bool proc_ended(const struct cluster *c, const char *name);
-/* Start the daemon of a process of the topology; its output goes to its log. Prints any error. */
-MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id);
+/* Decides whether processes may start although they have lost their disks, and prints why not
+ * (cluster/lab/breaking/admission.h). */
+typedef int proc_admit(const struct cluster *c, uint64_t procs);
+
+/* Start the daemon of a process of the topology; its output goes to its log. If it has lost its
+ * disk, nothing changes before `admit` has passed, which is NULL if the caller has admitted that
+ * very loss. Prints any error. */
+MUST_CHECK int proc_start(const struct cluster *c, struct proc_id id, proc_admit *admit);
 /* The same, but a sound folder keeps its mark (start_mark.h). That is for `up`, which has just
  * marked all folders, and for a disk with a fault, where the write could fail or hang. */
-MUST_CHECK int proc_start_unmarked(const struct cluster *c, struct proc_id id);
+MUST_CHECK int proc_start_unmarked(const struct cluster *c, struct proc_id id, proc_admit *admit);
 /* Send a signal, if the process is still the one that was started. `*ret_at_us`, which may be NULL:
  * when it was sent, by our clock, as far as that machine's clock is known. false: the process is
  * gone. */

@@ -2,12 +2,14 @@
 
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/owner.h"
+#include "cluster/lab/host/proc.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/runtime/identity.h"
 #include "node/runtime/os/state.h"
 #include "node/runtime/os/whole_file.h"
+#include "node/runtime/raft/raft_reached.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -34,6 +36,11 @@ static FILE *begin_script(const struct cluster *c, struct machines_job *job, siz
 }
 
 /* -- Reading. -- */
+
+static bool is_node(const struct cluster *c, struct proc_id id)
+{
+    return topology_proc_of(&c->topology, id)->kind == PROC_NODE;
+}
 
 static size_t read_tail(const char *path, char *ret, uint32_t most)
 {
@@ -69,10 +76,12 @@ static void read_here(const struct cluster *c, struct proc_id id,
         ret->at[i].text = memory_new(files[i].tail + 1, 1);
         ret->at[i].n = read_tail(path, ret->at[i].text, files[i].tail);
     }
+    ret->log_is_behind = ret->answered && is_node(c, id) && raft_reached_is_ahead(folder);
 }
 
-/* The script prints a line for each file: "-", or "+" and its tail in hexadecimal. A disk whose
- * server has died hides its files and cannot be listed, and the script then prints nothing. */
+/* The script prints a line for each file: "-", or "+" and its tail in hexadecimal. A last line
+ * "!" says that the log is behind. A disk whose server has died hides its files and cannot be
+ * listed, and the script then prints nothing. */
 static struct machines_job read_job(const struct cluster *c, struct proc_id id,
                                     const struct proc_folder_file *files, uint32_t n)
 {
@@ -88,6 +97,10 @@ static struct machines_job read_job(const struct cluster *c, struct proc_id id,
             "  echo; }\n");
     for (uint32_t i = 0; i < n; i++) {
         fprintf(out, "show '%s' %u\n", files[i].name, files[i].tail);
+    }
+    if (is_node(c, id)) {
+        fprintf(out, "if '%s/%s' " RAFT_REACHED_OPTION " \"$d\" >/dev/null 2>&1; then echo !; fi\n",
+                l.programs, proc_program(PROC_NODE));
     }
     fprintf(out, ")");
 
@@ -115,6 +128,8 @@ static void take_answer(struct shell_output *output, uint32_t n, struct proc_fol
             ret->at[i].text[k] = (char)strtoul(digits, NULL, 16);
         }
     }
+
+    ret->log_is_behind = ret->answered && rest != NULL && rest[0] == '!';
     shell_output_free(output);
 }
 

@@ -18,6 +18,7 @@ struct proc_folder_file {
 /* What was found, in the order of the files. Only a file that is known to be missing is missing. */
 struct proc_folder_view {
     bool answered;
+    bool log_is_behind; /* raft_reached_is_ahead, for a node */
     struct {
         bool exists;
         char *text; /* a NUL follows the `n` bytes; NULL unless the folder has answered */

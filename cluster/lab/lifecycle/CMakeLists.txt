@@ -1,6 +1,5 @@
 rehome_library(lifecycle
     SOURCES
-        admission.c
         cluster_down.c
         cluster_run.c
         evict.c
@@ -8,5 +7,3 @@ rehome_library(lifecycle
         startup.c
         stop_time.c
     USES breaking state)
-
-rehome_test(admission USES lifecycle site TIMEOUT 120)

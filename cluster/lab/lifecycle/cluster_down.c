@@ -4,6 +4,7 @@
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/page_server.h"
@@ -38,13 +39,11 @@ int cluster_down_hosts(const struct cluster *c, bool destroy)
 
 void cluster_down_forget_pids(const struct cluster *c)
 {
-    struct workdir_names procs = workdir_procs(c);
-    for (uint32_t i = 0; i < procs.n; i++) {
+    PROC_SET_EACH (id, proc_set_all(&c->topology)) {
         char path[WORKDIR_PATH_MAX];
-        workdir_proc_path(c, procs.at[i], "pid", path, sizeof path);
+        workdir_proc_path(c, topology_name(&c->topology, id), "pid", path, sizeof path);
         unlink(path);
     }
-    free(procs.at);
 }
 
 /* Whether the process is of this kind. A process that the topology does not list is PROC_NONE. */
@@ -181,19 +180,26 @@ static int take_down(const struct cluster *c, bool destroy)
     return c->block[0] != '\0' ? workdir_save(c, false) : OUTCOME_DONE;
 }
 
-/* Wait for the fault lock first: a command that is undoing a fault would restart a process that is
- * stopped here. If the lock is not released in time, go on without it. */
+/* A command that waits for a stalled disk cannot even be killed, so it would hold the lock for ever. */
+int cluster_down_lock(const struct cluster *c)
+{
+    const int code = cluster_lock_take_to_stop(c);
+    if (code != OUTCOME_TIMEOUT || !c->disks) {
+        return code;
+    }
+
+    outcome_progress("ending the faults of the disks, for which that command may be waiting");
+    TRY(cluster_down_disks(c, "off"));
+    return cluster_lock_take_to_stop(c);
+}
+
 int cluster_down(const struct cluster *c, bool destroy)
 {
     TRY(rootless_join(c));
+    TRY(cluster_down_lock(c));
 
-    int lock = -1;
     tick_catch_interrupts(); /* ^C must not leave half a cluster running */
-    err_ignore(faults_lock(c, &lock) == OUTCOME_DONE ? ERR_OK : ERR_TIMEOUT, "it was printed");
-
-    int code = take_down(c, destroy);
-    if (lock >= 0) {
-        close(lock);
-    }
+    const int code = take_down(c, destroy);
+    cluster_lock_release();
     return code;
 }

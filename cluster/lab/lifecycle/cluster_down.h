@@ -7,7 +7,10 @@
 /* Stop every process gracefully, and kill any that remains. Clears the faults. Fails if one
  * still runs on a machine that ssh does not reach; the cluster then counts as up. */
 MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
-/* Its first step, which changes nothing: fail if the machines that matter are out of reach. */
+/* Wait for the cluster's lock, for a caller that holds it beyond cluster_down (cluster_lock.h).
+ * Prints any error. */
+MUST_CHECK int cluster_down_lock(const struct cluster *c);
+/* The first step of cluster_down, which changes nothing: fail if the machines that matter are out of reach. */
 MUST_CHECK int cluster_down_check(const struct cluster *c, bool destroy);
 
 /* Run a verb of the disk script ("off", "unmount") for all disks. A failure on a remote machine is

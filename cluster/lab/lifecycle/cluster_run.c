@@ -1,5 +1,6 @@
 #include "cluster/lab/lifecycle/cluster_run.h"
 
+#include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/breaking/former_members.h"
@@ -8,6 +9,7 @@
 #include "cluster/lab/breaking/reconcile.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/firewall.h"
@@ -18,7 +20,6 @@
 #include "cluster/lab/host/rootless.h"
 #include "cluster/lab/host/sip_address.h"
 #include "cluster/lab/host/slowdown.h"
-#include "cluster/lab/lifecycle/admission.h"
 #include "cluster/lab/lifecycle/cluster_down.h"
 #include "cluster/lab/lifecycle/evict.h"
 #include "cluster/lab/lifecycle/startup.h"
@@ -41,13 +42,11 @@
 #include "node/runtime/zmq/curve_keys.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <jansson.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <unistd.h>
 
 #define WAIT_MS        60000
@@ -191,7 +190,9 @@ int cluster_run_wait_healthy(struct operator_client *o, const struct cluster *c,
 
 /* -- Starting. -- */
 
-static int start_kind(const struct cluster *c, enum proc_kind kind, enum side side)
+/* `admitted`: the processes whose lost disks were known when the start was admitted. */
+static int start_kind(const struct cluster *c, enum proc_kind kind, enum side side,
+                      uint64_t admitted)
 {
     for (uint32_t i = 0; i < c->topology.procs_n; i++) {
         const struct topology_proc *p = &c->topology.procs[i];
@@ -203,7 +204,9 @@ static int start_kind(const struct cluster *c, enum proc_kind kind, enum side si
         if (kind == PROC_RECORDER && !backend_of(c)->away && !proc_exists(kind)) {
             continue; /* the cluster works without a recorder */
         }
-        TRY(proc_start_unmarked(c, (struct proc_id){(uint16_t)(i + 1)}));
+
+        const struct proc_id id = {(uint16_t)(i + 1)};
+        TRY(proc_start_unmarked(c, id, proc_set_has(admitted, id) ? NULL : admission_of_start));
     }
     return OUTCOME_DONE;
 }
@@ -252,13 +255,15 @@ static int wait_active(struct operator_client *o, const struct cluster *c)
 }
 
 /* Only now are all machines known to answer, and an edit may have changed the processes. */
-static int settle_folders(const struct cluster *c)
+static int settle_folders(const struct cluster *c, uint64_t *ret_lost)
 {
     struct disk_plan *plan = disk_plan_new(c, true);
     int code = admission_of_all(c, plan);
     if (code == OUTCOME_DONE) {
         code = disk_loss_settle(c, plan);
     }
+
+    *ret_lost = plan->lost;
     free(plan);
     return code;
 }
@@ -272,13 +277,14 @@ static int start_all(struct operator_client *o, const struct cluster *c, bool wa
                  {PROC_ADMIN, SIDE_NONE},   {PROC_DESKTOP, SIDE_NONE}, {PROC_FLEET, SIDE_NONE},
                  {PROC_RECORDER, SIDE_NONE}};
 
-    TRY(settle_folders(c));
-    TRY(start_kind(c, PROC_NODE, SIDE_NONE));
+    uint64_t lost = 0;
+    TRY(settle_folders(c, &lost));
+    TRY(start_kind(c, PROC_NODE, SIDE_NONE, lost));
     for (size_t i = 0; i < sizeof order / sizeof order[0]; i++) {
         if (order[i].kind == PROC_PG && order[i].side == SIDE_B && wait) {
             TRY(wait_active(o, c));
         }
-        TRY(start_kind(c, order[i].kind, order[i].side));
+        TRY(start_kind(c, order[i].kind, order[i].side, lost));
     }
     return OUTCOME_DONE;
 }
@@ -531,9 +537,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
                              "cluster '%s' is up already", c->name);
     }
 
-    const int code = workdir_make_folder(c->folder);
     owner_keep(c->folder);
-    TRY(code);
     TRY(workdir_room(c->folder, room_mib(&c->topology)));
 
     /* Whatever can be refused comes before the edit of a kept cluster. */
@@ -566,43 +570,6 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
     c->started_hash = c->topology.hash;
     TRY(address_prepare(c, options->page));
     return workdir_save(c, true);
-}
-
-int cluster_run_lock(const struct workdir *h, int *ret_lock)
-{
-    char path[WORKDIR_PATH_MAX + 8];
-    TRY(workdir_make_folder(h->root));
-
-    snprintf(path, sizeof path, "%s/lock", h->root);
-    *ret_lock = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
-    if (*ret_lock < 0) {
-        return outcome_error(OUTCOME_EXISTS, "set REHOME_HOME to a writable folder",
-                             "cannot write %s: %s", path, strerror(errno));
-    }
-
-    owner_inherit(path);
-    if (flock(*ret_lock, LOCK_EX | LOCK_NB) == 0) {
-        return OUTCOME_DONE;
-    }
-
-    close(*ret_lock);
-    *ret_lock = -1;
-    return outcome_error(OUTCOME_EXISTS, "wait for it",
-                         "another `up` is running in %s, or a backup, restore or recovery",
-                         h->root);
-}
-
-void cluster_run_sweep(const struct workdir *h)
-{
-    char path[WORKDIR_PATH_MAX + 8];
-    snprintf(path, sizeof path, "%s/lock", h->root);
-    int lock = open(path, O_RDWR | O_CLOEXEC);
-    if (lock >= 0 && flock(lock, LOCK_EX | LOCK_NB) == 0) {
-        workdir_sweep(h);
-    }
-    if (lock >= 0) {
-        close(lock);
-    }
 }
 
 /* The recorder normally serves the live page. For a cluster on other machines, a server on this
@@ -669,11 +636,32 @@ static int start_prepared(const struct cluster_run_options *options, struct clus
     return code;
 }
 
+/* Call with the cluster's lock. */
+static int prepare_and_start(const struct cluster_run_options *options, struct cluster *c,
+                             struct source *source, int64_t began_us)
+{
+    int block = -1;
+    int code = prepare(options, c, source, &block);
+    if (code == OUTCOME_DONE) {
+        code = start_prepared(options, c, source->inherits, began_us);
+    } else {
+        cluster_lock_remove_if_alone(c);
+    }
+
+    char undo[ADVICE_MAX];
+    if (code != OUTCOME_DONE && stored_undo_find(c, undo)) {
+        outcome_done(undo, "The topology was still changed.");
+    }
+
+    if (block >= 0) {
+        close(block);
+    }
+    return code;
+}
+
 int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                    struct cluster *ret)
 {
-    int block = -1;
-    int lock = -1;
     struct source source = {.text = NULL};
     int64_t began_us = tick_now_us();
     int code = read_all(h, options, ret, &source);
@@ -681,31 +669,16 @@ int cluster_run_up(const struct workdir *h, const struct cluster_run_options *op
         topology_notes_settings(&ret->topology, stderr);
     }
     if (code == OUTCOME_DONE) {
-        tick_catch_interrupts();
-        code = cluster_run_lock(h, &lock);
+        workdir_sweep(h);
+        code = cluster_lock_take_to_start(ret);
     }
 
     if (code == OUTCOME_DONE) {
-        workdir_sweep(h);
-        code = prepare(options, ret, &source, &block);
-        if (code == OUTCOME_DONE) {
-            code = start_prepared(options, ret, source.inherits, began_us);
-        } else {
-            (void)rmdir(ret->folder); /* succeeds only if it is empty */
-        }
-
-        char undo[ADVICE_MAX];
-        if (code != OUTCOME_DONE && stored_undo_find(ret, undo)) {
-            outcome_done(undo, "The topology was still changed.");
-        }
+        tick_catch_interrupts();
+        code = prepare_and_start(options, ret, &source, began_us);
+        cluster_lock_release();
     }
 
     free(source.text);
-    if (block >= 0) {
-        close(block);
-    }
-    if (lock >= 0) {
-        close(lock);
-    }
     return code;
 }

@@ -34,12 +34,6 @@ struct cluster_run_options {
  * failure, prints the error and leaves nothing running. */
 MUST_CHECK int cluster_run_up(const struct workdir *h, const struct cluster_run_options *options,
                               struct cluster *ret);
-/* Lock the workdir until `*ret_lock` is closed. `up` holds the lock from its check for a running
- * cluster until its own processes run, and so does whatever else reads or replaces stored logs.
- * Prints any error. */
-MUST_CHECK int cluster_run_lock(const struct workdir *h, int *ret_lock);
-/* Run workdir_sweep, unless an `up` is in progress. */
-void cluster_run_sweep(const struct workdir *h);
 /* Wait until the cluster is healthy: for a minute, or for the profile's `live_bound` if that is
  * longer. Unless quiet, prints progress lines with the time since `began_us`. */
 MUST_CHECK int cluster_run_wait_healthy(struct operator_client *o, const struct cluster *c,

@@ -1,12 +1,12 @@
 #include "cluster/lab/lifecycle/rebuild.h"
 
 #include "cluster/lab/breaking/break.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/machines.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/slowdown.h"
 #include "cluster/lab/host/state_copy.h"
-#include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/state/stored_commit.h"
 #include "cluster/lab/state/stored_state.h"
 #include "cluster/terminal/memory_text.h"
@@ -54,8 +54,10 @@ void rebuild_survey(struct rebuild *r)
 
 int rebuild_open(const struct cluster *c, struct rebuild *ret)
 {
-    *ret = (struct rebuild){.cluster = c, .lock = -1};
-    TRY(cluster_run_lock(&c->workdir, &ret->lock));
+    *ret = (struct rebuild){.cluster = c};
+    TRY(cluster_lock_take(c));
+    ret->locked = true;
+
     TRY(stored_state_check_readable(c));
     if (!c->up || !workdir_running(&c->workdir, c->name)) {
         return stored_commit_resume(c);
@@ -96,8 +98,8 @@ void rebuild_close(struct rebuild *r)
     }
 
     operator_close(&r->client);
-    if (r->lock >= 0) {
-        close(r->lock);
+    if (r->locked) {
+        cluster_lock_release();
     }
 }
 

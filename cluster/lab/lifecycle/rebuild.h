@@ -24,7 +24,7 @@ struct rebuild {
     struct registry_era era;  /* set by rebuild_write */
     uint64_t stopped;         /* the nodes that answered until rebuild_stop */
     bool committed;           /* rebuild_write may fail and yet have committed */
-    int lock;
+    bool locked;
 };
 
 /* Lock the workdir, and survey the cluster if it runs. Call rebuild_close also after an error. */

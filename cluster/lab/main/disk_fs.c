@@ -41,7 +41,8 @@ static struct {
  * SQLite's shared memory. */
 static bool is_spared(const char *path)
 {
-    static const char *const names[] = {"/events.jsonl", "/log", "/pid*", "/fault.*", "*-shm"};
+    static const char *const names[] = {"/events.jsonl", "/reached", "/log",
+                                        "/pid*",         "/fault.*", "*-shm"};
     bool spared = false;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
         spared = spared || fnmatch(names[i], path, 0) == 0;

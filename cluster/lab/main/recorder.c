@@ -94,7 +94,7 @@ static struct budget_watch *watch_budget(struct program *p)
 {
     char folder[sizeof p->cluster + sizeof "/.."];
     snprintf(folder, sizeof folder, "%s/..", p->cluster);
-    return budget_watch_new(driver_loop(p->driver), folder);
+    return budget_watch_new(driver_loop(p->driver), folder, p->topology);
 }
 
 int main(int argc, char **argv)

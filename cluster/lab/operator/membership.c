@@ -1,5 +1,6 @@
 #include "cluster/lab/operator/membership.h"
 
+#include "cluster/lab/host/disk_plan.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/script.h"
 #include "cluster/lab/host/slowdown.h"
@@ -156,8 +157,9 @@ static int give_empty_log(const struct cluster *c, struct proc_id node)
         return outcome_error(OUTCOME_TIMEOUT, "rehome status", "%s did not exit", name);
     }
 
+    /* The node is no voter any more, so the majority is not in question. */
     const int code = script_run(c, &empty);
-    const int started = proc_start_unmarked(c, node);
+    const int started = proc_start_unmarked(c, node, disk_plan_check_now);
     return code == OUTCOME_DONE ? started : code;
 }
 

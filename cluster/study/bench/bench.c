@@ -1,6 +1,7 @@
 #include "cluster/study/bench/bench.h"
 
 #include "cluster/judge/recording/runfile.h"
+#include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/operator/tail.h"
 #include "cluster/study/bench/bench_load.h"
@@ -117,7 +118,7 @@ static int64_t fail_over(struct bench_site *site, struct bench_load *load, uint3
         (void)bench_site_signal(site, leader, SIGCONT);
     } else {
         bench_site_gone(site, leader);
-        outcome_need(proc_start(&site->cluster, leader));
+        outcome_need(proc_start(&site->cluster, leader, admission_of_start));
     }
     bench_site_await(site, bench_site_steady, "the old leader follows");
     return gap_us;
@@ -294,7 +295,7 @@ json_t *bench_restart(const struct bench_options *o, char ret_words[BENCH_WORDS_
 
     const int64_t began_us = tick_now_us();
     for (struct proc_id id = {1}; id.v <= NODES; id.v++) {
-        outcome_need(proc_start(&site->cluster, id));
+        outcome_need(proc_start(&site->cluster, id, admission_of_start));
     }
     const json_int_t took =
         ms_of(register_some(load, bench_site_follower(site, 0), 1, 1) - began_us);

@@ -13,6 +13,7 @@
 
 struct budget_watch {
     char folder[PATH_MAX];
+    const struct topology *topology;
     struct budget budget;
     uv_timer_t timer;
     uv_process_t *trim; /* NULL: none runs */
@@ -44,7 +45,7 @@ static void on_timer(uv_timer_t *timer)
 {
     struct budget_watch *w = timer->data;
     if (w->trim != NULL ||
-        budget_measure(w->folder).total < budget_share(&w->budget, BUDGET_TRIM)) {
+        budget_measure(w->folder, w->topology).total < budget_share(&w->budget, BUDGET_TRIM)) {
         return;
     }
 
@@ -69,7 +70,8 @@ static void on_timer(uv_timer_t *timer)
     }
 }
 
-struct budget_watch *budget_watch_new(uv_loop_t *loop, const char *cluster_dir)
+struct budget_watch *budget_watch_new(uv_loop_t *loop, const char *cluster_dir,
+                                      const struct topology *topology)
 {
     struct budget_watch *w = memory_new(1, sizeof *w);
     if (!budget_read(cluster_dir, &w->budget)) {
@@ -78,6 +80,7 @@ struct budget_watch *budget_watch_new(uv_loop_t *loop, const char *cluster_dir)
     }
 
     json_decref(w->budget.earlier);
+    w->topology = topology;
     snprintf(w->folder, sizeof w->folder, "%s", cluster_dir);
     memory_need(setenv("REHOME_HOME", w->budget.workdir, 1) == 0);
 

@@ -188,7 +188,7 @@ struct live *live_new(const struct live_config *config)
     if (config->fetched_until_us != NULL) {
         char folder[2 * SETTINGS_PATH_LEN];
         snprintf(folder, sizeof folder, "%s/..", config->folder);
-        l->watch = budget_watch_new(config->loop, folder);
+        l->watch = budget_watch_new(config->loop, folder, config->topology);
     }
 
     uv_timer_init(config->loop, &l->timer);

@@ -105,12 +105,7 @@ static void put64(uint8_t *at, uint64_t v)
 
 static bool only_zeros(const uint8_t *bytes, size_t len)
 {
-    for (size_t i = 0; i < len; i++) {
-        if (bytes[i] != 0) {
-            return false;
-        }
-    }
-    return true;
+    return len == 0 || (bytes[0] == 0 && memcmp(bytes, bytes + 1, len - 1) == 0);
 }
 
 /* ERR_TRUNCATED: the file has fewer than `len` bytes. */
@@ -510,7 +505,7 @@ static enum err check_segments(struct check *c)
 static enum err check_mark(const struct check *c)
 {
     uint64_t mark = 0;
-    enum err err = raft_check_mark_read(c->folder, &mark);
+    enum err err = raft_check_mark_read(c->folder, RAFT_CHECK_MARK, &mark);
     if (err == ERR_UNKNOWN) {
         return ERR_OK;
     }
@@ -549,34 +544,40 @@ static enum err check_stamp(const struct check *c)
     }
 }
 
-enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN])
+static enum err check_files(struct check *c)
+{
+    TRY(list_folder(c));
+    TRY(check_snapshot(c));
+    TRY(check_segments(c));
+    TRY(raft_metadata_check(c->folder, c->last > 0, c->term, c->text, RAFT_CHECK_TEXT_LEN));
+    TRY(check_mark(c));
+    return check_stamp(c);
+}
+
+static enum err check_all(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN],
+                          uint64_t *ret_last)
 {
     struct check c = {.folder = folder, .text = ret_text};
     ret_text[0] = '\0';
     c.segments = memory_new(RAFT_CHECK_FILES_MAX, sizeof c.segments[0]);
 
-    enum err err = list_folder(&c);
-    if (err == ERR_OK) {
-        err = check_snapshot(&c);
-    }
-    if (err == ERR_OK) {
-        err = check_segments(&c);
-    }
-    if (err == ERR_OK) {
-        err = raft_metadata_check(folder, c.last > 0, c.term, ret_text, RAFT_CHECK_TEXT_LEN);
-    }
-    if (err == ERR_OK) {
-        err = check_mark(&c);
-    }
-    if (err == ERR_OK) {
-        err = check_stamp(&c);
-    }
-    if (err == ERR_OK && c.last == 0) {
-        err = raft_metadata_undo_bootstrap(folder, ret_text, RAFT_CHECK_TEXT_LEN);
-    }
-
+    const enum err err = check_files(&c);
     free(c.segments);
+    *ret_last = c.last;
     return err;
+}
+
+enum err raft_check_folder(const char *folder, char ret_text[RAFT_CHECK_TEXT_LEN])
+{
+    uint64_t last = 0;
+    TRY(check_all(folder, ret_text, &last));
+    return last == 0 ? raft_metadata_undo_bootstrap(folder, ret_text, RAFT_CHECK_TEXT_LEN) : ERR_OK;
+}
+
+enum err raft_check_last(const char *folder, uint64_t *ret_index)
+{
+    char unsaid[RAFT_CHECK_TEXT_LEN];
+    return check_all(folder, unsaid, ret_index);
 }
 
 /* -- The mark. -- */
@@ -588,11 +589,11 @@ void raft_check_mark_encode(uint64_t index, uint8_t ret_bytes[RAFT_CHECK_MARK_LE
     put64(ret_bytes + 16, ~index);
 }
 
-enum err raft_check_mark_read(const char *folder, uint64_t *ret_index)
+enum err raft_check_mark_read(const char *folder, const char *file, uint64_t *ret_index)
 {
     char path[4096];
     uint8_t bytes[RAFT_CHECK_MARK_LEN];
-    snprintf(path, sizeof path, "%s/%s", folder, RAFT_CHECK_MARK);
+    snprintf(path, sizeof path, "%s/%s", folder, file);
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) {
         return errno == ENOENT ? ERR_UNKNOWN : ERR_IO;

@@ -2,7 +2,9 @@
 
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
+#include "node/base/wiped.h"
 #include "node/runtime/raft/raft_check.h"
+#include "node/runtime/raft/raft_reached.h"
 #include "node/runtime/raft/raft_tcp.h"
 #include "node/runtime/raft/raft_watch.h"
 
@@ -39,8 +41,10 @@ struct raft_disk {
     uv_work_t mark_work;
     uv_mutex_t mark_lock; /* guards `mark` and its file; it is held during a sync */
     int mark_fd;
+    int reached_fd;          /* -1: there is no state folder */
     uint64_t mark;           /* the index in the mark file */
     uint64_t next;           /* the index of the next append */
+    uint64_t cuts;           /* how often the log was shortened */
     _Atomic uint64_t stored; /* the last index that is on disk; only the loop changes it */
     struct raft_watch watch;
     bool marking, closing, free_wanted, failed;
@@ -126,6 +130,9 @@ static void maybe_free(struct raft_disk *d)
     raft_watch_deinit(&d->watch);
     if (d->mark_fd >= 0) {
         close(d->mark_fd);
+    }
+    if (d->reached_fd >= 0) {
+        close(d->reached_fd);
     }
     free(d);
 }
@@ -235,6 +242,11 @@ static void on_timer(uv_timer_t *timer)
     d->marking = uv_queue_work(d->config.loop, &d->mark_work, mark_in_thread, mark_done) == 0;
 }
 
+static int reached_lower(struct raft_disk *d)
+{
+    return d->reached_fd < 0 || raft_reached_lower(d->reached_fd, d->stored) ? 0 : RAFT_IOERR;
+}
+
 /* Lower the mark to `index` before the log is shortened on purpose, so that the next start does not
  * report lost entries. */
 static int mark_lower(struct raft_disk *d, uint64_t index)
@@ -243,8 +255,9 @@ static int mark_lower(struct raft_disk *d, uint64_t index)
     uv_mutex_lock(&d->mark_lock);
     if (d->stored > index) {
         d->stored = index;
+        code = reached_lower(d);
     }
-    if (index < d->mark) {
+    if (code == 0 && index < d->mark) {
         code = mark_write(d, index);
     }
     uv_mutex_unlock(&d->mark_lock);
@@ -257,6 +270,7 @@ struct append {
     struct raft_io_append ours, *theirs;
     struct raft_disk *disk;
     uint64_t last;
+    uint64_t cuts; /* of the log, when the append began */
 };
 
 static int report_errno(struct raft_disk *d, const char *what)
@@ -266,11 +280,21 @@ static int report_errno(struct raft_disk *d, const char *what)
     return code;
 }
 
+/* libraft opens its files by name, so it would write into a copy that the user has put back. */
+static int check_folder(struct raft_disk *d)
+{
+    if (d->config.is_gone != NULL && d->config.is_gone()) {
+        report_failure(d, "the state folder is gone");
+        return RAFT_IOERR;
+    }
+    return 0;
+}
+
 static int open_mark(struct raft_disk *d)
 {
     char path[4200];
     snprintf(path, sizeof path, "%s/%s", d->folder, RAFT_CHECK_MARK);
-    enum err err = raft_check_mark_read(d->folder, &d->mark);
+    enum err err = raft_check_mark_read(d->folder, RAFT_CHECK_MARK, &d->mark);
     if (err != ERR_OK && err != ERR_UNKNOWN) {
         return report_errno(d, RAFT_CHECK_MARK " cannot be read");
     }
@@ -280,6 +304,28 @@ static int open_mark(struct raft_disk *d)
         return report_errno(d, RAFT_CHECK_MARK " cannot be written");
     }
     return 0;
+}
+
+/* The note may be of a log that the node has lost, so it begins again at the mark of this one. */
+static int open_reached(struct raft_disk *d)
+{
+    if (d->config.state_dir == NULL) {
+        return 0;
+    }
+
+    d->reached_fd = raft_reached_open(d->config.state_dir);
+    if (d->reached_fd < 0 || !raft_reached_lower(d->reached_fd, d->mark)) {
+        return report_errno(d, WIPED_REACHED_FILE " cannot be written");
+    }
+    return 0;
+}
+
+static void note_stored(struct raft_disk *d, uint64_t index)
+{
+    d->stored = index;
+    if (d->reached_fd >= 0) {
+        raft_reached_raise(d->reached_fd, index);
+    }
 }
 
 static bool supports_tmpfile(const char *folder)
@@ -308,6 +354,7 @@ static int io_init(struct raft_io *io, raft_id id, const char *address)
     }
 
     TRY(open_mark(d));
+    TRY(open_reached(d));
     return d->original.init(io, id, address);
 }
 
@@ -319,7 +366,7 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *voted_for,
     int code = d->original.load(io, term, voted_for, snapshot, start_index, entries, n_entries);
     if (code == 0) {
         d->next = *start_index + *n_entries;
-        d->stored = d->next - 1;
+        note_stored(d, d->next - 1);
     }
     return code;
 }
@@ -341,10 +388,11 @@ static void on_append(struct raft_io_append *req, int status)
     struct raft_disk *d = a->disk;
     struct raft_io_append *theirs = a->theirs;
 
-    /* If the log was truncated below `last` during the write, those entries are not stored. Taking
-     * mark_lock here would stop the event loop for as long as the mark's sync takes. */
-    if (status == 0 && a->last < d->next && a->last > d->stored) {
-        d->stored = a->last;
+    /* If the log was cut during the write, those entries may be about to go, although new ones have
+     * their indexes already. Taking mark_lock here would stop the event loop for as long as the
+     * mark's sync takes. */
+    if (status == 0 && a->cuts == d->cuts && a->last > d->stored) {
+        note_stored(d, a->last);
     }
 
     raft_free(a);
@@ -364,7 +412,7 @@ static int io_append(struct raft_io *io, struct raft_io_append *req,
         return RAFT_NOMEM;
     }
 
-    *a = (struct append){.theirs = req, .disk = d, .last = d->next + n - 1};
+    *a = (struct append){.theirs = req, .disk = d, .last = d->next + n - 1, .cuts = d->cuts};
     a->ours.data = a;
     req->cb = cb;
     d->next += n;
@@ -383,6 +431,8 @@ static int io_append(struct raft_io *io, struct raft_io_append *req,
 static int io_truncate(struct raft_io *io, raft_index index)
 {
     struct raft_disk *d = disk_of(io);
+    TRY(check_folder(d));
+
     int code = 0;
     if (index <= d->mark || index <= d->stored) {
         code = mark_lower(d, index - 1);
@@ -397,6 +447,7 @@ static int io_truncate(struct raft_io *io, raft_index index)
     }
 
     d->next = index;
+    d->cuts++;
     return 0;
 }
 
@@ -421,6 +472,8 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
                            const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb)
 {
     struct raft_disk *d = disk_of(io);
+    TRY(check_folder(d));
+
     struct put *p = raft_malloc(sizeof *p);
     if (p == NULL) {
         return RAFT_NOMEM;
@@ -434,6 +487,7 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
     if (trailing == 0) { /* a snapshot from the leader: the log restarts after it */
         code = mark_lower(d, snapshot->index);
         d->next = snapshot->index + 1;
+        d->cuts++;
     }
     if (code == 0) {
         code = d->original.snapshot_put(io, trailing, &p->ours, snapshot, on_put);
@@ -451,6 +505,8 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io
 static int io_set_term(struct raft_io *io, raft_term term)
 {
     struct raft_disk *d = disk_of(io);
+    TRY(check_folder(d));
+
     int code = d->original.set_term(io, term);
     if (code != 0) {
         fail(d, "store the term", code);
@@ -461,6 +517,8 @@ static int io_set_term(struct raft_io *io, raft_term term)
 static int io_set_vote(struct raft_io *io, raft_id id)
 {
     struct raft_disk *d = disk_of(io);
+    TRY(check_folder(d));
+
     int code = d->original.set_vote(io, id);
     if (code != 0) {
         fail(d, "store the vote", code);
@@ -581,6 +639,7 @@ enum err raft_disk_new(const struct raft_disk_config *config, struct raft_disk *
 
     d->config = *config;
     d->mark_fd = -1;
+    d->reached_fd = -1;
     zero_memory();
 
     /* libuv may write to a socket that its peer has closed: that must fail, not kill the

@@ -15,7 +15,10 @@ struct raft_disk;
 struct raft_disk_config {
     struct uv_loop_s *loop;
     const char *folder;                     /* exists; belongs to this process */
+    const char *state_dir;                  /* for raft_reached.h; NULL: nothing is noted */
     const struct raft_greeting_peers *book; /* this node and its peers; copied */
+    /* Whether another folder has taken the place of this one. NULL: that cannot happen. */
+    bool (*is_gone)(void);
     void *context;
     /* A connection from a peer closed; meant for member_peer_lost. */
     void (*peer_lost)(void *context, struct proc_id peer);

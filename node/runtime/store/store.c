@@ -35,6 +35,7 @@ struct entry {
 struct commit {
     size_t bytes; /* at the front of the queue */
     uint64_t ticket;
+    bool counted; /* it changes a row; one that does not needs no sync */
     bool done;
     uint32_t slow; /* the fast commits that must follow before the disk counts as fast */
     bool in_thread;
@@ -295,7 +296,13 @@ static void begin_commit(struct store *s)
     c->bytes = s->used;
     c->ticket = s->ticket;
     c->done = false;
+
+    const int64_t changes = sqlite3_total_changes64(s->db);
     if (!run(s, "BEGIN IMMEDIATE") || !apply_all(s)) {
+        return;
+    }
+    c->counted = sqlite3_total_changes64(s->db) != changes;
+    if (c->counted && !store_mark_count(&s->file.mark)) {
         return;
     }
 
@@ -325,6 +332,10 @@ static void end_commit(struct store *s, struct instant now,
             bool rolled_back = run(s, "ROLLBACK");
             ASSERT(rolled_back);
         }
+    }
+
+    if (done && s->commit.counted) {
+        store_mark_committed(&s->file.mark);
     }
 
     s->broken = !done;

@@ -55,7 +55,7 @@ extern const struct store_backend outbox_db_backend;
 /* The logger of the central controller (node/runtime/store/logger.h). */
 extern const struct store_backend logger_backend;
 
-/* Errors  ERR_CORRUPT  the file is damaged; it stays as it is
+/* Errors  ERR_CORRUPT  the file is damaged, or an old copy (store_mark.h); it stays as it is
  *         ERR_VERSION  it is another program's, or of another version of this one
  *         ERR_TIMEOUT  another program has locked it for longer than the timeout
  *         ERR_FULL, ERR_MEMORY, ERR_IO  it cannot be opened or written

@@ -3,12 +3,16 @@
 #include "node/base/plant.h"
 #include "node/database/database.h"
 #include "node/runtime/os/log.h"
+#include "node/runtime/os/loop.h"
+#include "node/runtime/os/whole_file.h"
 #include "node/runtime/store/rescue.h"
 #include "node/runtime/store/store_outside.h"
 
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define START_BUSY_MS 2500 /* wait for a lock at the start: a backup or a reader may hold it */
@@ -86,26 +90,40 @@ static void advise_recovery(struct store_file *f)
     log_next("mv '%s' '%s.damaged'", log_quote(f->path).text, log_quote(f->path).text);
 }
 
-/* If the user has moved the damaged file away, put the rescued copy in its place. Leftover WAL
- * files belong to the damaged file, so they are deleted first. */
-static void adopt_rescued(const struct store_file *f)
+/* The write-ahead log of a database that was moved away may hold its newest rows, and SQLite would
+ * delete it. */
+static enum err keep_orphaned_log(struct store_file *f)
 {
-    static const char *const logs[] = {"-wal", "-shm"};
+    char log[STORE_FILE_PATH_LEN + sizeof "-wal"], aside[sizeof log + 32];
+    snprintf(log, sizeof log, "%s-wal", f->path);
+    snprintf(aside, sizeof aside, "%s.left-%" PRId64, log, loop_wall_us());
+
+    struct stat st;
+    if (access(f->path, F_OK) == 0 || errno != ENOENT || stat(log, &st) != 0 || st.st_size == 0) {
+        return ERR_OK;
+    }
+    if (whole_file_rename(log, aside) != ERR_OK) {
+        return store_file_refuse(f, ERR_IO, strerror(errno));
+    }
+
+    log_line(LOG_WARN, "event=store_log_left path=%s action=\"moves it to %s\"", log, aside);
+    return ERR_OK;
+}
+
+/* If the user has moved the damaged file away, put the rescued copy in its place. */
+static bool adopt_rescued(const struct store_file *f)
+{
     char path[STORE_FILE_PATH_LEN + sizeof RESCUED];
     snprintf(path, sizeof path, "%s" RESCUED, f->path);
     if (access(f->path, F_OK) == 0 || errno != ENOENT || access(path, F_OK) != 0) {
-        return;
+        return false;
     }
 
-    for (unsigned i = 0; i < 2; i++) {
-        char log[STORE_FILE_PATH_LEN + sizeof RESCUED];
-        snprintf(log, sizeof log, "%s%s", f->path, logs[i]);
-        unlink(log);
+    if (rename(path, f->path) != 0) {
+        return false;
     }
-
-    if (rename(path, f->path) == 0) {
-        log_line(LOG_WARN, "event=store_replaced path=%s by=\"its rescued rows\"", f->path);
-    }
+    log_line(LOG_WARN, "event=store_replaced path=%s by=\"its rescued rows\"", f->path);
+    return true;
 }
 
 enum err store_file_refuse(struct store_file *f, enum err err, const char *why)
@@ -145,8 +163,8 @@ static enum err query_number(sqlite3 *db, const char *sql, int64_t *ret_answer)
     return database_err(code);
 }
 
-/* Check the file before writing to it: a damaged or foreign file must stay unchanged. */
-static enum err check(struct store_file *f)
+/* Check the file before writing to it: a damaged, foreign or old file must stay unchanged. */
+static enum err check(struct store_file *f, const char *dir, bool rescued)
 {
     char why[256];
     int64_t tables = 0;
@@ -175,19 +193,23 @@ static enum err check(struct store_file *f)
     if (err != ERR_OK) {
         return store_file_refuse(f, err, why);
     }
-    return ERR_OK;
+
+    err = rescued ? ERR_OK : store_mark_check(f->db, dir, f->backend->file);
+    sqlite3_db_config(f->db, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, err != ERR_OK, NULL);
+    return err;
 }
 
 enum err store_file_open(struct store_file *f, const char *dir, const struct store_backend *backend,
                          bool twin)
 {
-    *f = (struct store_file){.backend = backend, .twin = twin};
+    *f = (struct store_file){.backend = backend, .twin = twin, .mark.fd = -1};
     int n = snprintf(f->path, sizeof f->path, "%s/%s", dir, backend->file);
     if (n < 0 || (size_t)n >= sizeof f->path) {
         return ERR_TOO_BIG;
     }
 
-    adopt_rescued(f);
+    TRY(keep_orphaned_log(f));
+    const bool rescued = adopt_rescued(f);
     int code = sqlite3_open_v2(f->path, &f->db, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE,
                                store_outside_vfs());
     if (code != SQLITE_OK) {
@@ -195,7 +217,7 @@ enum err store_file_open(struct store_file *f, const char *dir, const struct sto
     }
 
     sqlite3_busy_timeout(f->db, START_BUSY_MS);
-    TRY(check(f));
+    TRY(check(f, dir, rescued));
 
     code = run(f->db, "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL");
     if (code == SQLITE_OK) {
@@ -204,6 +226,8 @@ enum err store_file_open(struct store_file *f, const char *dir, const struct sto
     if (code != SQLITE_OK) {
         return store_file_refuse(f, database_err(code), sqlite3_errmsg(f->db));
     }
+
+    TRY(store_mark_init(&f->mark, f->db, dir));
 
     if (PLANTED(DB_NOSYNC)) {
         (void)run(f->db, "PRAGMA synchronous=NORMAL");
@@ -215,6 +239,7 @@ enum err store_file_open(struct store_file *f, const char *dir, const struct sto
 
 void store_file_close(struct store_file *f)
 {
+    store_mark_deinit(&f->mark);
     sqlite3_close(f->db);
     f->db = NULL;
 }

@@ -6,6 +6,7 @@
 #define NODE_RUNTIME_STORE_STORE_FILE_H
 
 #include "node/runtime/store/store.h"
+#include "node/runtime/store/store_mark.h"
 
 #define STORE_FILE_PATH_LEN 4096
 #define STORE_FILE_VERSION  1
@@ -15,6 +16,7 @@ struct store_file {
     bool twin; /* another process keeps the same rows, and can refill this file */
     char path[STORE_FILE_PATH_LEN];
     sqlite3 *db; /* closed by store_file_close */
+    struct store_mark mark;
 };
 
 /* Errors  as store_new; the log says which file, why, and what to do */

@@ -247,8 +247,10 @@ struct runfile *good_files_run(char ret_dir[GOOD_PATH])
     good_files_write(ret_dir, 0, INT64_MAX);
 
     snprintf(path, sizeof path, "%s/" RUNFILE_NAME, ret_dir);
+    char procs[GOOD_PATH + sizeof "/proc"];
+    snprintf(procs, sizeof procs, "%s/proc", ret_dir);
     const bool recorded = runfile_open(path, &good_topology, &file) == ERR_OK &&
-                          runfile_follow(file, ret_dir, NULL) == ERR_OK &&
+                          runfile_follow(file, procs, NULL) == ERR_OK &&
                           runfile_records(file, ret_dir) == ERR_OK;
     ASSERT(recorded);
     return file;

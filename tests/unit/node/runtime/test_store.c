@@ -104,6 +104,90 @@ static void move_away(const struct store_backend *backend)
     assert_int_equal(rename(path_of(backend, ""), path_of(backend, ".damaged")), 0);
 }
 
+/* -- A copy of the file. -- */
+
+static void shell(const char *line)
+{
+    char whole[512];
+    snprintf(whole, sizeof whole, "cd %s && %s", dir, line);
+    assert_int_equal(system(whole), 0); /* NOLINT(cert-env33-c): the test's own words */
+}
+
+static enum err start_and_stop(void)
+{
+    struct store *s = NULL;
+    const enum err err = store_new(dir, &topology, &outbox_db_backend, &s);
+    store_free(&s);
+    return err;
+}
+
+TEST_WITH(test_store__a_file_without_its_write_ahead_log_is_refused, set_up, tear_down)
+{
+    struct store *s = NULL;
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
+
+    sqlite3 *db = NULL;
+    assert_int_equal(sqlite3_open(path_of(&outbox_db_backend, ""), &db), SQLITE_OK);
+    assert_int_equal(sqlite3_exec(db, "PRAGMA wal_checkpoint(TRUNCATE)", NULL, NULL, NULL), 0);
+    assert_int_equal(sqlite3_close(db), SQLITE_OK);
+    put_records(s, 1, 1);
+    shell("cp outbox.db copy");
+    store_free(&s);
+
+    shell("cp copy outbox.db");
+    assert_int_equal(start_and_stop(), ERR_CORRUPT);
+    shell("cmp copy outbox.db && touch abstains");
+    assert_int_equal(start_and_stop(), ERR_OK);
+}
+
+TEST_WITH(test_store__a_start_that_is_killed_while_it_marks_the_file_spoils_nothing, set_up,
+          tear_down)
+{
+    fill(&outbox_db_backend);
+    shell("cp outbox.db before.db && cp reached before");
+    assert_int_equal(start_and_stop(), ERR_OK);
+    shell("cp outbox.db after.db && echo $(cut -d ' ' -f 1-3 before) $(cut -d ' ' -f 2 reached) "
+          ">between");
+
+    shell("cp between reached && cp before.db outbox.db");
+    assert_int_equal(start_and_stop(), ERR_OK);
+    shell("cp between reached && cp after.db outbox.db");
+    assert_int_equal(start_and_stop(), ERR_OK);
+}
+
+TEST_WITH(test_store__a_power_cut_that_takes_the_last_count_spoils_nothing, set_up, tear_down)
+{
+    struct store *s = NULL;
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
+    shell("cp reached synced");
+    put_records(s, 1, 1);
+    store_free(&s);
+
+    shell("! cmp -s synced reached && cp synced reached");
+    assert_int_equal(start_and_stop(), ERR_OK);
+}
+
+TEST_WITH(test_store__a_count_of_a_later_format_is_refused, set_up, tear_down)
+{
+    fill(&outbox_db_backend);
+    shell("echo 2 >reached");
+    assert_int_equal(start_and_stop(), ERR_VERSION);
+    shell("grep -qx 2 reached");
+}
+
+TEST_WITH(test_store__the_write_ahead_log_of_a_file_that_was_moved_away_is_kept, set_up, tear_down)
+{
+    struct store *s = NULL;
+    assert_int_equal(store_new(dir, &topology, &outbox_db_backend, &s), ERR_OK);
+    put_records(s, 1, 1);
+    shell("cp outbox.db-wal copy");
+    store_free(&s);
+
+    shell("rm outbox.db && cp copy outbox.db-wal");
+    assert_int_equal(start_and_stop(), ERR_OK);
+    shell("cmp copy outbox.db-wal.left-*");
+}
+
 /* -- A file that another process has locked. -- */
 
 /* Fork a process that locks the file and unlocks it after `ms`; with -1, only when it is killed. */

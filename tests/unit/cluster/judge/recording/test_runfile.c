@@ -38,7 +38,9 @@ static void tear_down(void)
 static uint64_t follow(void)
 {
     uint64_t lines = 0;
-    assert_int_equal(runfile_follow(run, dir, &lines), ERR_OK);
+    char procs[GOOD_PATH + sizeof "/proc"];
+    snprintf(procs, sizeof procs, "%s/proc", dir);
+    assert_int_equal(runfile_follow(run, procs, &lines), ERR_OK);
     return lines;
 }
 

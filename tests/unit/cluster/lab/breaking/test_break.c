@@ -66,7 +66,8 @@ static void set_up(struct stage *s)
     for (uint32_t i = 0; i < PROCS; i++) {
         s->c.topology.procs[i].kind = PROC_RECORDER; /* no command waits for a recorder's answer */
         memcpy(s->c.topology.procs[i].name, names[i], NAME_LEN);
-        assert_int_equal(proc_start(&s->c, (struct proc_id){(uint16_t)(i + 1)}), OUTCOME_DONE);
+        assert_int_equal(proc_start(&s->c, (struct proc_id){(uint16_t)(i + 1)}, NULL),
+                         OUTCOME_DONE);
     }
     s->client = operator_open_over(&s->c.topology, time_out_all, NULL);
 }
@@ -236,7 +237,7 @@ static void start_slow_daemon(struct stage *s)
     assert_true(proc_signal(&s->c, "one", SIGKILL, NULL));
     assert_true(proc_wait_gone(&s->c, "one", 10000));
     put_daemon(s->c.folder, script);
-    assert_int_equal(proc_start(&s->c, (struct proc_id){1}), OUTCOME_DONE);
+    assert_int_equal(proc_start(&s->c, (struct proc_id){1}, NULL), OUTCOME_DONE);
 
     /* The open returns when the daemon has set its trap. */
     const int fd = open(ready, O_RDONLY | O_CLOEXEC);

@@ -1,15 +1,19 @@
-#include "cluster/lab/lifecycle/admission.h"
+#include "cluster/lab/breaking/admission.h"
 
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/lifecycle/cluster_run.h"
+#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/operator/status_poll.h"
 #include "cluster/lab/state/stored_logs.h"
 #include "node/base/design.h"
+#include "node/base/memory.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <unistd.h>
+
+#define SURVEY_MS 1000
 
 /* The nodes that are known to lack their own log. One that a recovery or a restore has released
  * needs none: it starts with the carried state. */
@@ -124,23 +128,37 @@ static int admit_some(const struct cluster *c, const struct cluster_status *s,
     /* The start of a node that has its log takes nothing away, and `heal` may be about to undo the
      * damage of that log. */
     const uint64_t down = in_state(s, nodes, CLUSTER_STATUS_DOWN);
-    int lock = -1;
-    TRY(cluster_run_lock(&c->workdir, &lock));
+    TRY(cluster_lock_take(c));
     const int code = check_stored_majority(c, plan, (procs & without) != 0 ? down : 0);
-    close(lock);
+    cluster_lock_release();
+    return code;
+}
+
+static int admit_now(const struct cluster *c, const struct cluster_status *s, uint64_t procs)
+{
+    struct disk_plan *plan = disk_plan_new(c, false);
+    const int code = admit_some(c, s, plan, procs);
+    free(plan);
     return code;
 }
 
 int admission_of_some(const struct cluster *c, const struct cluster_status *s, uint64_t procs)
 {
     const uint64_t down = in_state(s, procs & proc_set_all(&c->topology), CLUSTER_STATUS_DOWN);
-    if (down == 0) {
-        return OUTCOME_DONE;
-    }
+    return down != 0 ? admit_now(c, s, down) : OUTCOME_DONE;
+}
 
-    struct disk_plan *plan = disk_plan_new(c, false);
-    const int code = admit_some(c, s, plan, down);
-    free(plan);
+int admission_of_start(const struct cluster *c, uint64_t procs)
+{
+    struct operator_client *o = NULL;
+    TRY(operator_open(c, &o));
+
+    struct cluster_status *s = memory_new(1, sizeof *s);
+    status_poll_run(o, c, SURVEY_MS * slowdown_of(&c->topology), s);
+    operator_close(&o);
+
+    const int code = admit_now(c, s, procs);
+    free(s);
     return code;
 }
 

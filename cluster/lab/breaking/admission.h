@@ -6,17 +6,20 @@
  * not answer. Functions print their errors.
  *
  * Source: docs/development/adr/0042-a-lost-disk.md */
-#ifndef CLUSTER_LAB_LIFECYCLE_ADMISSION_H
-#define CLUSTER_LAB_LIFECYCLE_ADMISSION_H
+#ifndef CLUSTER_LAB_BREAKING_ADMISSION_H
+#define CLUSTER_LAB_BREAKING_ADMISSION_H
 
 #include "cluster/judge/recording/cluster_status.h"
 #include "cluster/lab/host/disk_plan.h"
 
-/* For all processes of a stopped cluster. The caller holds cluster_run_lock. */
+/* For all processes of a stopped cluster. The caller holds its lock (cluster_lock.h). */
 MUST_CHECK int admission_of_all(const struct cluster *c, const struct disk_plan *plan);
 /* For those of `procs` that are down in a running cluster. */
 MUST_CHECK int admission_of_some(const struct cluster *c, const struct cluster_status *s,
                                  uint64_t procs);
+/* The same for processes that are about to start, as the `admit` of proc_start. It surveys the
+ * cluster itself. */
+MUST_CHECK int admission_of_start(const struct cluster *c, uint64_t procs);
 
 /* If nodes that abstain keep the cluster from electing a leader, say so, and name the ways out.
  * Fails if starting more nodes cannot help. */

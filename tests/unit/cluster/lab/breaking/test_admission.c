@@ -3,9 +3,9 @@
  *
  * The folders are real, and the command's own code marks them. Only the daemons are played. The
  * cluster lives on Monday, goes on into a future that it abandons, and goes back to live today. */
+#include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/script.h"
-#include "cluster/lab/lifecycle/admission.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"
@@ -89,7 +89,7 @@ static void live(void)
     free(plan);
 
     PROC_SET_EACH (id, disks) {
-        assert_int_equal(disk_loss_prepare(&cluster, id, false), OUTCOME_DONE);
+        assert_int_equal(disk_loss_prepare(&cluster, id, false, NULL), OUTCOME_DONE);
         play_daemon(id);
     }
     disk_loss_note_starts(&cluster, disks);
