@@ -9,6 +9,7 @@ import sqlite3
 import subprocess
 import tempfile
 import time
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass
 from pathlib import Path
@@ -104,6 +105,8 @@ class Cluster:
         self.site = site
         self.backend = backend
         self.environment = {**os.environ, "REHOME_HOME": str(folder / "home"), "NO_COLOR": "1"}
+        self.neighbour = ""  # the name of a second cluster in the same home
+        self.neighbour_state = ""
         self.lines: list[str] = []
         self.idle_since = time.monotonic()
 
@@ -131,6 +134,25 @@ class Cluster:
             said.write(f"$ {line}\n{result.said}")
         return result
 
+    def type_both(self, first: list[str], second: list[str], after_s: float) -> list[Result]:
+        """Types the second command while the first may still run."""
+        began = time.monotonic()
+        with ThreadPoolExecutor(1) as pool:
+            early = pool.submit(self.run, first)
+            time.sleep(after_s)
+            late = self.run(second)
+        results = [early.result(), late]
+
+        line = f'"$rehome" {shlex.join(first)} & sleep {after_s:.3f}; "$rehome" {shlex.join(second)}; wait'
+        self.note(f"{line} # exit {results[0].code} and {results[1].code}", began)
+        with (self.folder / "said.txt").open("a") as said:
+            said.write(f"$ {line}\n{results[0].said}{results[1].said}")
+        return results
+
+    def up_words(self) -> list[str]:
+        """Beside a cluster that is up, only one that is named may start."""
+        return ["up", "--topology", "./site.yaml", *self.backend.options(), *(["--cluster", self.name] if self.neighbour else [])]
+
     def shell(self, line: str) -> None:
         began = time.monotonic()
         subprocess.run(["sh", "-c", line], cwd=self.folder, check=True)
@@ -141,7 +163,7 @@ class Cluster:
 
     def script(self) -> str:
         head = ["#!/bin/sh", f"rehome=${{1:-{shlex.quote(str(self.program))}}}", 'cd "$(mktemp -d)" && export REHOME_HOME="$PWD/home"',
-                "trap '\"$rehome\" down --destroy --no-report' EXIT"]
+                """trap 'for name in $(ls home/clusters); do "$rehome" down --destroy --no-report --cluster "$name"; done' EXIT"""]
         return "\n".join(head + self.lines) + "\n"
 
     # -- The folders of the processes. --
@@ -206,5 +228,11 @@ class Cluster:
                 os.killpg(process.pid, signal.SIGKILL)
             return Result(words, process.wait(), text_of(out), text_of(err), signalled_s, hung)
 
+    def daemons(self) -> list[str]:
+        """The pids of the processes that run in the cluster's folders, whether or not the command knows of them."""
+        pattern = f"--state {self.folder}/home/clusters/{self.name}/proc/"
+        return subprocess.run(["pgrep", "--full", "--", pattern], capture_output=True, text=True, check=False).stdout.split()
+
     def destroy(self) -> None:
-        self.run(["down", "--destroy", "--no-report"])
+        for name in filter(None, [self.name, self.neighbour]):
+            self.run(["down", "--destroy", "--no-report", "--cluster", name])

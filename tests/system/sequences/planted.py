@@ -13,11 +13,12 @@ sys.dont_write_bytecode = True
 sys.path.append(str(Path(__file__).resolve().parents[2] / "compat"))
 
 from cluster import Backend, Cluster
+from crowd import NeighbourArrives, NeighbourIsSpared, Overlap
 from habits import Read
 from player import play
 from releases import CHECKOUT
 from sites import SMALL
-from steps import ChangeMember, Command, Down, Linger, Mend, OutlastLimit, Sequence, Step, Up, Write
+from steps import Backup, ChangeMember, Command, Down, Linger, Mend, OutlastLimit, Sequence, Step, Up, Write
 
 WRAPPER = """\
 #!/bin/sh
@@ -63,6 +64,13 @@ PLANTS = [
     Plant("unsaid change", "kill", 'rehome "$@" --quiet; echo "it did not work" >&2; exit 74', [OUTAGE]),
     Plant("silent failure", "heal", "exit 69"),
     Plant("needless refusal", "heal", 'echo "No folder was changed: rehome raft recover pub" >&2; exit 69'),
+    Plant("lost write", "raft backup", 'if [ -e "$3" ]; then jq .forwards={} "$3" >x; mv x "$3"; echo no >&2; exit 69; fi; rehome "$@"',
+          [WRITE, Backup(), Backup()]),
+    Plant("neighbour harmed", "down --destroy --no-report",
+          '[ $# = 3 ] && set -- "$@" --cluster "$(ls home/clusters | tail -n 1)"; rehome "$@"',
+          [Down(judged=False), NeighbourArrives(stays_up=False), Up(), NeighbourIsSpared()]),
+    Plant("stray daemon", "down --no-report", '[ -e spared ] && rehome "$@"; touch spared', [Overlap(False, ["heal"], ["heal"], 0)]),
+    Plant("needless loss", "heal", 'echo "its disk counts as lost" >&2', [Overlap(False, ["heal"], ["status"], 0)]),
     Plant("crash", "heal", "exit 70"),
     Plant("hang", "heal", "sleep 1000"),
     Plant("bad step", "heal", "rehome heal --unknown"),

@@ -11,6 +11,8 @@ Prints a line for each sequence, a script that repeats each failed one, and `N p
 # - A command that fails has changed nothing, or says what it changed. None hangs or exits with 70.
 # - A mended run does not fail, except for records that only the lost disk held. An outage that is left in place does not pass, and
 #   fails only LIVE-1.
+# - A second cluster in the home is left alone. Two commands at once lose no disk and leave no daemon. A backup replaces a file only by
+#   one with every write (crowd.py).
 #
 # With --hosts, which needs root, a sequence runs on ssh hosts that also go off, come back, reboot, or lose only ssh. After each step,
 # every host that answers has the rules of the listed faults, and after `down --destroy` each is as it was. No folder is lost there.
@@ -33,6 +35,7 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "compat"))
 from against import Comparison
 from chance import seeds_of
 from cluster import Cluster
+from crowd import crowded
 from draw import draw
 from habits import draw_habits
 from hosts import HostsCluster, draw_on_hosts
@@ -54,8 +57,10 @@ def failure_of(seed: int, played: Played, options: argparse.Namespace) -> str:
 
 def try_seed(seed: int, release: Release | None, options: argparse.Namespace) -> tuple[str, str]:
     """Returns passed, failed or skipped, and the text to print."""
-    draws = draw_on_hosts if options.hosts else draw
-    sequence = draw_habits(seed) if release else draws(seed)
+    if release:
+        sequence = draw_habits(seed)
+    else:
+        sequence = draw_on_hosts(seed) if options.hosts else crowded(seed, draw(seed))
     player = Player(seed, sequence, HostsCluster if options.hosts else Cluster)
     began = time.monotonic()
 

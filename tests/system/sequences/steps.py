@@ -99,8 +99,12 @@ class Backup(Step):
     file: str = "registry.json"
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
+        path = cluster.folder / self.file
+        before = path.read_text() if path.exists() else None
         result = type_checked(cluster, properties, ["raft", "backup", self.file, "--json"], self.interruption)
-        if result.json().get("complete"):
+
+        # Whatever the command answers, a file that it has replaced must hold every write.
+        if result.code == 0 or (before is not None and path.read_text() != before):
             properties.check_writes(self.file)
 
 
@@ -130,7 +134,7 @@ class Up(Step):
     interruption: Interruption | None = None
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
-        words = ["up", "--topology", "./site.yaml", *cluster.backend.options()]
+        words = cluster.up_words()
         result = type_or_recover(cluster, properties, words, self.interruption)
         if result.code == NEEDS_PRIVILEGES:
             raise Unplayable(result.err)
