@@ -175,6 +175,17 @@ static void forget_leader(struct raft *raft)
     }
 }
 
+/* libraft 0.22.1 adopts the later term of an answer to a vote only if `candidate_state.in_pre_vote`
+ * is false, and reads that in any state (recvRequestVoteResult). In a follower it is a byte of the
+ * pointer to the leader's address. The later term ends that leader's anyway, so forget it first. */
+static void prepare_for_later_term(struct replica *r, const struct raft_message *message)
+{
+    if (message->type == RAFT_REQUEST_VOTE_RESULT && !r->raft.legacy.closing &&
+        message->request_vote_result.term > replica_term(r)) {
+        forget_leader(&r->raft);
+    }
+}
+
 /* Forget a leader that was silent for the minimum election timeout, which is all that Raft requires
  * (Ongaro's thesis, 4.2.3). libraft 0.22.1 refuses votes until its own randomized timeout expires,
  * and a standby refuses for ever (recvRequestVote), so an election would wait for the slowest node
@@ -289,6 +300,7 @@ static void seam_recv(struct raft_io *io, struct raft_message *message)
         return;
     }
 
+    prepare_for_later_term(r, message);
     if (message->type == RAFT_APPEND_ENTRIES && !is_stale(r, message)) {
         r->leader_commit = message->append_entries.leader_commit;
         skip_compacted(r, &message->append_entries);

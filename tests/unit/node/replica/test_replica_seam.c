@@ -72,6 +72,31 @@ TEST(test_replica_seam__a_refusal_of_a_stale_term_reports_log_index_zero)
     sim_cluster_free(c);
 }
 
+/* libraft takes the second byte of the pointer to the leader's address for a flag. */
+TEST(test_replica_seam__a_follower_learns_a_term_from_a_late_vote_wherever_the_heap_lies)
+{
+    for (int round = 0; round < 4; round++) {
+        struct sim_cluster *c = sim_cluster_serving(3, 29);
+        sim_cluster_write(c, 1);
+        const uint32_t at = (sim_cluster_leader(c) + 1) % c->n;
+        const uint32_t voter = (at + 1) % c->n;
+        struct replica *r = c->nodes[at].replica;
+        assert_true(proc_id_some(replica_leader(r)));
+
+        const uint64_t later = replica_term(r) + 2;
+        const struct raft_message refused = {.type = RAFT_REQUEST_VOTE_RESULT,
+                                             .request_vote_result = {.version = 2, .term = later}};
+        struct sim_bytes bytes = {0};
+        sim_message_encode(&bytes, "node", &refused);
+        sim_raft_receive(c->nodes[at].raft, c->now, c->nodes[voter].id, bytes.base, bytes.len);
+        sim_bytes_free(&bytes);
+
+        assert_int_equal(replica_term(r), later);
+        assert_false(proc_id_some(replica_leader(r)));
+        sim_cluster_free(c);
+    }
+}
+
 /* A leader that does not know a follower's position backs up, in the end to the first entry. Its
  * messages may also arrive late or twice. */
 TEST(test_replica_seam__entries_from_before_a_snapshot_are_skipped)
