@@ -409,3 +409,9 @@ refused() {
     run -69 "$REHOME" forward 42 --node pg:active
     [[ "$output" == *"no process is pg:active"* ]]
 }
+
+@test "exercise: a step may be at 0s" {
+    file 'servers: 3' 'when: [{at: 0s, step: time_out, target: S2}]'
+    passes
+    jq_true '.raft.elections[0] | .candidate == "S2" and .step == 1' <<<"$output"
+}

@@ -432,10 +432,10 @@ static void judge_action(const struct place *p)
                            what);
     }
 
-    if (step->at[0] != '\0' && (at_us <= 0 || at_us > SCENARIO_STEPS_RUN_US)) {
+    if (step->at[0] != '\0' && (at_us < 0 || at_us > SCENARIO_STEPS_RUN_US)) {
         yaml_file_complain(p->file, node_of(p, "at"), "for example 2.5s",
                            "at '%s' is not a time within the first hour", step->at);
-    } else if (p->i > 0 && at_us > 0 && at_us < scenario_entries_us(step[-1].at)) {
+    } else if (p->i > 0 && at_us >= 0 && at_us < scenario_entries_us(step[-1].at)) {
         yaml_file_complain(p->file, node_of(p, "at"), "move the line up",
                            "%s is earlier than the %s before it", step->at,
                            is_timed ? "step" : "action");
