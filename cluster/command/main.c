@@ -44,12 +44,12 @@ static void usage(FILE *out)
     COMMAND_GROUPS(USAGE_GROUP, USAGE_ROW)
 
     char typed[ADVICE_MAX];
-    fputs(
-        advice_typed("\nLearn Raft (docs/replication.md):\n"
-                     "  The course:    rehome open --sim      or docs/classroom.html in a browser\n"
-                     "  An exercise:   rehome scenario run ./FILE.yaml --backend sim\n",
-                     typed),
-        out);
+    fputs(advice_typed("\nLearn Raft:\n"
+                       "  The course:    rehome open --sim\n"
+                       "  As a file:     rehome report --lessons -o classroom.html\n"
+                       "  An exercise:   rehome scenario run ./FILE.yaml --backend sim\n",
+                       typed),
+          out);
     fprintf(out, "\n`rehome COMMAND --help` says what a command takes.\nnext:  %s\n",
             advice_typed("rehome up      rehome scenario list", typed));
 }

@@ -395,6 +395,7 @@ END
 @test "--help leads to the course and to exercises" {
     run -0 "$REHOME" --help
     [[ "$output" == *"The course: "*"open --sim"*"An exercise: "*"scenario run"* ]]
+    [[ "$output" == *"report --lessons"* && "$output" != *docs/* ]] # an installation has no docs
 }
 
 @test "an argument that is too long is refused, and not cut" {
