@@ -10,6 +10,7 @@
 #include "node/base/nearest.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <libgen.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -104,6 +105,11 @@ uint64_t verdict_output_seeds(const char *text, const char *example, uint64_t *r
         exit(outcome_error(OUTCOME_USAGE, example,
                            "--seeds takes A..B with A up to B, at most %d of them",
                            VERDICT_OUTPUT_SEEDS_MAX));
+    }
+    if (last > SCENARIO_SEED_MAX) {
+        exit(outcome_error(OUTCOME_USAGE, example,
+                           "a seed is %" PRId64 " at most, so that JSON can hold it",
+                           SCENARIO_SEED_MAX));
     }
 
     *ret_first = first;

@@ -134,6 +134,20 @@ END
     [ "$status" -eq 64 ]
 }
 
+@test "sim: a seed that JSON cannot hold is refused, and the largest one is printed as it was typed" {
+    local most=9223372036854775807 more=9223372036854775808
+    run -0 --separate-stderr "$REHOME" sim --raft --seeds $most --jobs 1 --json
+    [[ "$output" == *'"first":'*$most* ]]
+
+    for command in "sim --seeds" "sim --raft --seeds" "sim --shrink" "sweep subscriber-fails --seeds"; do
+        run -64 "$REHOME" $command $more
+        [[ "$output" == *"$most at most"* ]]
+    done
+    printf 'servers: 3\nseed: %s\nwhen: [{step: time_out, target: S1}]\n' $more >"$BATS_TEST_TMPDIR/mine.yaml"
+    run -78 "$REHOME" scenario run "$BATS_TEST_TMPDIR/mine.yaml" --backend sim
+    [[ "$output" == *"mine.yaml:2:"*"from 0 to $most"* ]]
+}
+
 @test "sim: --faults-max, --only and --traffic reduce the faults and the traffic of a seed" {
     some=$("$REHOME" sim --seeds 42 --profile lab --faults-max 2 --json 2>/dev/null | jq -r .digest) || true
     same=$("$REHOME" sim --seeds 42 --profile lab --only 1,2 --json 2>/dev/null | jq -r .digest) || true

@@ -35,6 +35,7 @@ struct topology;
 #define SCENARIO_LOOKUPS       10
 #define SCENARIO_WRITES        5
 #define SCENARIO_TEXT_LEN      200
+#define SCENARIO_SEED_MAX      INT64_MAX /* the largest integer of our JSON */
 #define SCENARIO_PATH_LEN      1024
 
 /* The fields that a step may have besides its time and its text. */

@@ -403,9 +403,10 @@ static void judge_clients(struct yaml_file *f, const struct scenario *s)
 static void judge_numbers(struct yaml_file *f, const struct scenario *s)
 {
     uint64_t seed = 0;
-    if (s->seed[0] != '\0' && !number_read(s->seed, UINT64_MAX - 1, &seed)) {
+    if (s->seed[0] != '\0' && !number_read(s->seed, SCENARIO_SEED_MAX, &seed)) {
         yaml_file_complain(f, yaml_file_at(f, "seed"), "for example 7",
-                           "seed '%s' is not a whole number of 64 bits", s->seed);
+                           "seed '%s' is not a whole number from 0 to %lld", s->seed,
+                           (long long)SCENARIO_SEED_MAX);
     }
 
     judge_delay(f, "raft_latency", s->raft_latency);

@@ -33,6 +33,15 @@ static json_t *milliseconds(int64_t us)
     return json_integer(us / 1000);
 }
 
+/* The seed of a topology's traffic has 64 bits, and an integer of jansson only 63. */
+static json_t *seed_json(uint64_t seed)
+{
+    if (seed > INT64_MAX) {
+        return json_sprintf("%llu", (unsigned long long)seed);
+    }
+    return json_integer((json_int_t)seed);
+}
+
 static json_t *timings_json(const struct timings *t)
 {
     json_t *o = json_object();
@@ -614,8 +623,8 @@ void judged_figures(const struct history *h, const json_t *steps, json_t *object
 json_t *judged_json(const struct judged *j, const char *run, const char *report)
 {
     char summary[SUMMARY_LEN];
-    json_t *o = json_pack("{s:i, s:o, s:I, s:o, s:s, s:o, s:o, s:o}", "schema", 1, "scenario",
-                          json_text_of(j->scenario), "seed", (json_int_t)j->seed, "site",
+    json_t *o = json_pack("{s:i, s:o, s:o, s:o, s:s, s:o, s:o, s:o}", "schema", 1, "scenario",
+                          json_text_of(j->scenario), "seed", seed_json(j->seed), "site",
                           json_text_of(j->site), "verdict", check_verdict_text(j->verdict), "run",
                           json_text_of(run), "report", json_text_of(report), "summary",
                           json_text_of(summary_of(j, summary)));

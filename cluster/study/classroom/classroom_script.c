@@ -47,7 +47,7 @@ int classroom_script_init(struct classroom_script *s, const char *topology, cons
     own->raft_trace = true;
     own->backends = s->frame->backends;
     own->backends_count = s->frame->backends_count;
-    (void)number_read(own->seed, UINT64_MAX - 1, &s->seed);
+    (void)number_read(own->seed, SCENARIO_SEED_MAX, &s->seed);
     snprintf(own->seed, sizeof own->seed, "%llu", (unsigned long long)s->seed);
 
     if (topology == NULL && scenario_has_own_cluster(own)) {
