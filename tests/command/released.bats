@@ -183,6 +183,22 @@ keeps_verdict() { # RELEASE
 }
 
 # bats test_tags=full
+@test "the events of an old run have null for what its release did not record" {
+    lacks() { # lacks KIND KEY
+        "$REHOME" events --run "$(readlink -f "$REHOME_HOME"/runs/2* | head -1)" --kind "$1" --json |
+            jq_true ".events | length > 0 and all(has(\"$2\") and .$2 == null)"
+    }
+    unpack 6578357d
+    lacks raft_ask last_term
+    lacks raft_progress match
+
+    rm -r "$REHOME_HOME"
+    unpack c608804
+    lacks process_start clock
+    lacks link_down silent_us
+    lacks service_start revision
+}
+
 @test "a recorded run of each earlier release keeps its verdict, and can be inspected and reported" {
     for release in $EARLIER; do keeps_verdict "$release"; done
 }

@@ -262,7 +262,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
 
     snprintf(j->scenario, sizeof j->scenario, "%.63s", runfile_meta(runfile, "scenario", value));
     snprintf(j->title, sizeof j->title, "%.127s", runfile_meta(runfile, "title", value));
-    const char *site = runfile_meta(runfile, "site", value);
+    const char *site = runfile_meta(runfile, RUNFILE_META_SITE, value);
     snprintf(j->site, sizeof j->site, "%.*s", NAME_LEN - 1,
              site[0] != '\0' ? site : topology->name);
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);

@@ -24,11 +24,13 @@
 #define RUNFILE_NAME           "run.db"
 #define RUNFILE_LATE           ".late"
 #define RUNFILE_META_LEN       512
-#define RUNFILE_META_LOGGERS   "loggers"      /* how many loggers' records were copied */
-#define RUNFILE_META_REHEARSED "rehearsed_us" /* runfile_scenario: from_us */
-#define RUNFILE_META_EXACT     "exact"        /* 1: the run was played in virtual time */
-#define RUNFILE_META_DELIVERED "delivered_us" /* runfile_scenario: delivered_us */
-#define RUNFILE_META_FROM      "from_us"      /* these three are the limits of load.h */
+#define RUNFILE_META_LOGGERS   "loggers"       /* how many loggers' records were copied */
+#define RUNFILE_META_REHEARSED "rehearsed_us"  /* runfile_scenario: from_us */
+#define RUNFILE_META_EXACT     "exact"         /* 1: the run was played in virtual time */
+#define RUNFILE_META_DELIVERED "delivered_us"  /* runfile_scenario: delivered_us */
+#define RUNFILE_META_READS     "default_reads" /* `raft.reads` if the topology does not say */
+#define RUNFILE_META_SITE      "site"          /* runfile_scenario: site */
+#define RUNFILE_META_FROM      "from_us"       /* these three are the limits of load.h */
 #define RUNFILE_META_UNTIL     "until_us"
 #define RUNFILE_META_PART      "part_until_us"
 /* Of a live page's file: "BEGAN_US ID", the cluster's last start and the last event before it. */

@@ -7,9 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TOPOLOGY      "topology"
-#define DEFAULT_READS "default_reads" /* what `raft.reads` is if the topology does not say */
-#define TEXT_MAX      (1u << 20)      /* of a topology file */
+#define TOPOLOGY "topology"
+#define TEXT_MAX (1u << 20) /* of a topology file */
 
 enum err runfile_topology_keep(struct runfile *r, const char *path)
 {
@@ -19,7 +18,7 @@ enum err runfile_topology_keep(struct runfile *r, const char *path)
         return ERR_OK;
     }
 
-    TRY(runfile_meta_set(r, DEFAULT_READS, "index"));
+    TRY(runfile_meta_set(r, RUNFILE_META_READS, "index"));
 
     FILE *f = fopen(path, "re");
     if (f == NULL) {
@@ -61,6 +60,6 @@ enum topology_reads runfile_topology_reads(struct runfile *r)
     }
 
     char way[RUNFILE_META_LEN];
-    const bool by_index = strcmp(runfile_meta(r, DEFAULT_READS, way), "index") == 0;
+    const bool by_index = strcmp(runfile_meta(r, RUNFILE_META_READS, way), "index") == 0;
     return by_index ? TOPOLOGY_READS_INDEX : TOPOLOGY_READS_ENTRY;
 }

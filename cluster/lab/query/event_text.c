@@ -289,6 +289,34 @@ static void set_value(json_t *object, const struct topology *t, struct naming na
     }
 }
 
+/* The name of a value that cannot be 0, and is so only because an earlier release did not log it; or
+ * NULL. */
+static const char *unrecorded_key(const struct event *e)
+{
+    bool lacks_epoch = false;
+    switch ((int)e->kind) {
+    case EVENT_SERVICE_START:
+        return event_service_start_revision(e) == 0 ? namings[e->kind].value2.name : NULL;
+    case EVENT_RAFT_ASK:
+        lacks_epoch = event_raft_ask_last_index(e) > 0;
+        break;
+    case EVENT_RAFT_PROGRESS:
+        lacks_epoch = event_raft_progress_served(e) == PROGRESS_PIPELINE;
+        break;
+    case EVENT_WRITE_ANSWERED:
+    case EVENT_READ_ANSWERED:
+        lacks_epoch = e->reason == REASON_NONE;
+        break;
+    case EVENT_WRITE_DUE:
+    case EVENT_READ_DUE:
+        lacks_epoch = true;
+        break;
+    default:
+        break;
+    }
+    return lacks_epoch && e->epoch == 0 ? epoch_naming(e->kind).name : NULL;
+}
+
 static json_t *named_values(const struct topology *t, const struct event *e)
 {
     ASSERT(e->kind < EVENT_COUNT);
@@ -297,13 +325,27 @@ static json_t *named_values(const struct topology *t, const struct event *e)
     set_value(named, t, namings[e->kind].value, e->value);
     set_value(named, t, namings[e->kind].value2, e->value2);
     set_value(named, t, epoch_naming(e->kind), e->epoch);
+
+    if (unrecorded_key(e) != NULL) {
+        json_object_set_new(named, unrecorded_key(e), json_null());
+    }
     return named;
 }
 
 json_t *event_text_json(const struct topology *t, const struct event *e, const char *line)
 {
     json_t *object = json_loads(line, 0, NULL);
-    json_object_update_new(object, named_values(t, e));
+    json_t *named = named_values(t, e);
+    const char *key = NULL;
+    json_t *value = NULL;
+
+    json_object_foreach(named, key, value)
+    {
+        if (!json_is_null(json_object_get(object, key))) {
+            json_object_set(object, key, value);
+        }
+    }
+    json_decref(named);
     return object;
 }
 

@@ -182,3 +182,16 @@ TEST(test_event_text__an_extended_line_is_what_jansson_writes_for_every_kind)
         assert_put_as_dumped(&e);
     }
 }
+
+TEST(test_event_text__a_value_that_an_old_release_did_not_log_is_null)
+{
+    assert_string_equal(json_of(EVENT_RAFT_ASK, 7, 2),
+                        "{\"last_index\":7,\"term\":2,\"last_term\":null}");
+    assert_string_equal(json_of(EVENT_RAFT_ASK, 0, 2),
+                        "{\"last_index\":0,\"term\":2,\"last_term\":0}");
+    assert_string_equal(json_of(EVENT_WRITE_ANSWERED, 1, 0), "{\"request\":1,\"index\":null}");
+    assert_non_null(strstr(json_of(EVENT_WRITE_DUE, 1, 0), "\"timeout_ms\":null"));
+    assert_non_null(strstr(json_of(EVENT_SERVICE_START, 1, 0), "\"revision\":null"));
+    assert_non_null(strstr(json_of(EVENT_RAFT_PROGRESS, PROGRESS_PIPELINE, 0), "\"match\":null"));
+    assert_non_null(strstr(json_of(EVENT_RAFT_PROGRESS, PROGRESS_PROBE, 0), "\"match\":0"));
+}
