@@ -23,11 +23,17 @@ static inline void percentile_sort(int64_t *values, size_t n)
     }
 }
 
+/* The place of a percentile among `n` sorted values, from 0. */
+static inline size_t percentile_rank(size_t n, unsigned percent)
+{
+    ASSERT(n > 0 && percent >= 1 && percent <= 100);
+    return (n * percent - 1) / 100;
+}
+
 /* The smallest of the sorted values that `percent` of all do not exceed. */
 static inline int64_t percentile_of(const int64_t *sorted, size_t n, unsigned percent)
 {
-    ASSERT(n > 0 && percent >= 1 && percent <= 100);
-    return sorted[(n * percent - 1) / 100];
+    return sorted[percentile_rank(n, percent)];
 }
 
 #endif

@@ -116,6 +116,39 @@ END
     run ! grep -e "$REHOME_HOME" -e "rehome-run-$!-" /proc/mounts
 }
 
+# bounded LINE... BOUNDS: play such a scenario, and keep only the verdicts of its bounds.
+bounded() {
+    printf '%s\n' 'topology: small' "${@:1:$#-1}" >mine.yaml
+    run --separate-stderr "$REHOME" scenario run ./mine.yaml --backend sim --json --quiet --at-most "${*: -1}"
+    output=$(jq '[.checks[] | select(.id == "AT-MOST") | .verdict]' <<<"$output")
+}
+
+# bats test_tags=computes
+@test "a bound of --at-most fails if its event was due for longer, also after another fault at which it came in time" {
+    both_down='{at: 5s, for: 12s, fault: crash, target: pga}, {at: 6s, for: 5s, fault: crash, target: pgb}'
+    bounded "faults: [$both_down]" pg_active_ms=3000,elect_ms=1
+    is '. == ["fail", "does not apply"]'
+
+    bounded 'faults: [{at: 0s, for: 12s, fault: crash, target: pgb}, {at: 1s, for: 5s, fault: crash, target: pga}]' pg_active_ms=3000
+    is '. == ["fail"]'
+
+    hang() { printf '{at: 0s, for: 10s, fault: hang, target: %s}, ' "$@"; }
+    bounded 'lose_quorum: true' "faults: [$(hang icma pga pgb)]" detect_ms=5000
+    is '. == ["fail"]'
+}
+
+# bats test_tags=computes
+@test "a bound of --at-most fails if its event is still due at the end, and passes if none was needed" {
+    bounds=$(printf '%s_ms=900000,' elect {first,last}_rehome rehome_p{50,99} pg_active steady {phones,agents,callers}_{out,cost})
+    bounded 'when: [{step: break, target: sub1}, {step: break, target: sub2}, {step: break, target: pub}]' \
+        'finally: [{step: look_on, within: 5s, text: nothing is healed}]' "${bounds%,}"
+    is 'length == 13 and unique == ["fail"]'
+
+    bounded 'faults: [{at: 0s, for: 120ms, fault: hang, target: leader}, {at: 2s, for: 200ms, fault: hang, target: "pg:active"}]' \
+        detect_ms=50,elect_ms=50,pg_active_ms=50,last_rehome_ms=50
+    is 'length == 4 and unique == ["does not apply"]'
+}
+
 @test "the worst fault decides an --at-most bound, which fails the run in JSON, in JUnit and in a later check" {
     run -1 "$REHOME" "${virtual[@]}" --faults service_crash --seed 1 --json --junit out.xml --at-most steady_ms=1 --at-most detect_ms=5000,elect_ms=1
     is '[.checks[] | select(.id == "AT-MOST") | .verdict] == ["fail", "pass", "does not apply"]'

@@ -7,6 +7,7 @@ rehome_library(figures PURE
         effects_blame.c
         effects_callers.c
         effects_cause.c
+        effects_due.c
         effects_outages.c
         effects_records.c
         exercised.c

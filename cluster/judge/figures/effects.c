@@ -3,6 +3,7 @@
 #include "cluster/judge/figures/effects_blame.h"
 #include "cluster/judge/figures/effects_callers.h"
 #include "cluster/judge/figures/effects_cause.h"
+#include "cluster/judge/figures/effects_due.h"
 #include "cluster/judge/figures/effects_outages.h"
 #include "cluster/judge/figures/effects_records.h"
 #include "cluster/judge/figures/site_faults.h"
@@ -21,6 +22,7 @@ void effects_init(struct effects *all, const struct topology *topology, int64_t 
 {
     memset(all, 0, sizeof *all);
     all->from_us = from_us;
+    all->due = timings_none();
     site_state_init(&all->state, topology);
 
     all->by_device = memory_new(all->state.devices_n + 1, sizeof *all->by_device);
@@ -199,8 +201,10 @@ static uint32_t take_detection(struct effects *all, struct proc_id lost, const s
         return 0;
     }
 
-    const uint32_t cause =
-        effects_cause_of(all, proc_set_of(lost) | proc_set_of(e->proc), e->at.us);
+    const uint64_t ends = proc_set_of(lost) | proc_set_of(e->proc);
+    effects_due_notice(all, ends, e->at.us);
+
+    const uint32_t cause = effects_cause_of(all, ends, e->at.us);
     struct effect *f = effects_cause_effect(all, cause);
     if (f != NULL) {
         timings_first(&f->timings, &f->timings.detect, e->at.us);
@@ -420,6 +424,7 @@ void effects_take(struct effects *all, const struct event *e)
     }
     effects_outages_take(all, e);
     effects_callers_take(all, e);
+    effects_due_take(all, e->at.us);
 
     for (uint32_t i = 0; i < all->state.changed_n; i++) {
         if (all->state.devices[all->state.changed[i].v].sip) {
@@ -494,6 +499,7 @@ static int ordered_first(const void *a, const void *b)
 
 void effects_finish(struct effects *all, int64_t end_us)
 {
+    effects_due_finish(all, end_us);
     effects_outages_finish(all, end_us);
     effects_callers_finish(all, end_us);
     mark_never_steady(all, end_us);

@@ -12,7 +12,8 @@
 struct effect {
     struct site_fault fault;
     struct timings timings;
-    bool stall; /* a hang that nobody ordered, and that is one of `stalls` */
+    bool stall;             /* a hang that nobody ordered, and that is one of `stalls` */
+    bool silenced, noticed; /* it has silenced a link; a process has reported that */
     uint32_t logged_out, records_cut;
     uint32_t records_awaited; /* cut, but no logger has seen them yet */
     int64_t *rehomed;         /* when each moved device was registered again, after the fault */
@@ -107,6 +108,10 @@ struct effects {
     size_t cuts_n, cuts_room;
     uint64_t served; /* the nodes that have had a lease since they last joined */
     struct proc_id leader;
+    struct timings due;    /* the longest waits so far (effects_due.h) */
+    int64_t leaderless_us; /* since when a fault keeps a leader away; 0: none does */
+    int64_t uncontrolled_us[PROCS_MAX + 1]; /* the same for a pair's control, by its first side */
+    uint64_t control;                       /* that of the state, at the last event */
     struct node_deaths deaths;
     struct proc_id active[PROCS_MAX + 1]; /* the last active side, by the first side of its pair */
 };

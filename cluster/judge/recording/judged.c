@@ -1,6 +1,7 @@
 #include "cluster/judge/recording/judged.h"
 
 #include "cluster/judge/check/history/standstill.h"
+#include "cluster/judge/figures/effects_due.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/recording/cases_json.h"
 #include "cluster/judge/recording/clients_json.h"
@@ -193,12 +194,43 @@ static void judge_bound(const struct history *h, const char *key, long long ms, 
     }
 }
 
-/* Check the timings against the scenario's `at_most` bounds. A timing that is absent passes, except
- * `steady_ms`: a cluster that never became steady after a fault fails. */
+static int64_t timing_named(const struct timings *t, const char *name)
+{
+#define NAMED(field, key)         \
+    if (strcmp(name, key) == 0) { \
+        return t->field;          \
+    }
+    TIMINGS_MAP(NAMED)
+    return TIMINGS_NONE;
+}
+
+/* A timing says nothing of an event that never came, so also bound the wait for it. */
+static void judge_wait(const struct history *h, const char *key, int64_t due_us, long long limit_ms,
+                       struct check_result *r)
+{
+    const long long ms = due_us / 1000;
+    if (due_us == EFFECTS_DUE_NEVER) {
+        check_report(r, VERDICT_FAIL, "%s: that was still due when the run ended", key);
+        return;
+    }
+    if (due_us == TIMINGS_NONE || ms <= limit_ms) {
+        return;
+    }
+
+    const int64_t still_us = stood_still_after_fault_us(h, due_us);
+    check_report(r, VERDICT_FAIL, "%s: that was due for %lld ms without coming, and may take %lld",
+                 key, ms, limit_ms);
+    if (ms - still_us / 1000 <= limit_ms) {
+        standstill_excuse(r, still_us);
+    }
+}
+
+/* Check the timings against the scenario's `at_most` bounds. One whose event was not needed
+ * passes. */
 static void add_bounds(struct judged *j, json_t *bounds)
 {
     const struct history *h = &j->run.history;
-    json_t *timings = timings_json(&j->timings);
+    const struct timings due = effects_due(&j->figures.effects);
     json_t *bound = NULL;
     const char *key = NULL;
 
@@ -208,21 +240,23 @@ static void add_bounds(struct judged *j, json_t *bounds)
             break;
         }
 
-        const json_t *took = json_object_get(timings, key);
-        const long long ms = json_integer_value(took);
+        const int64_t took_us = timing_named(&j->timings, key);
         const long long limit_ms = json_integer_value(bound);
         struct check_result *r = &j->results[j->results_n++];
         *r = (struct check_result){.id = CHECK_AT_MOST, .must = true};
         snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
 
-        if (json_is_integer(took)) {
-            judge_bound(h, key, ms, limit_ms, r);
+        if (took_us != TIMINGS_NONE) {
+            judge_bound(h, key, took_us / 1000, limit_ms, r);
         } else {
             bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
             check_report(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY,
                          "%s: that did not happen", key);
         }
 
+        if (r->verdict != VERDICT_FAIL) {
+            judge_wait(h, key, timing_named(&due, key), limit_ms, r);
+        }
         if (strcmp(key, "client_back_ms") == 0) {
             judge_clients(&j->figures.clients, r);
         }
@@ -231,7 +265,6 @@ static void add_bounds(struct judged *j, json_t *bounds)
             check_report(r, VERDICT_INCONCLUSIVE, CHECK_START_TRIMMED);
         }
     }
-    json_decref(timings);
 }
 
 static void take_timings(struct judged *j, const json_t *steps)
