@@ -102,3 +102,16 @@ teardown() {
     grep -q 'ok    played: 2 of 2' "$said"
     "$REHOME" faults --json | jq_true '.faults == []'
 }
+
+@test "after a down that missed a machine, status says that it stopped the others, until one starts again" {
+    stand_in ssh "case \" \$* \" in *\" -V \"* | *\" -O \"*) ;; *icma*) exit 255 ;; *) shift \$((\$# - 1)); exec sh -c \"\$1\" ;; esac"
+    run -69 "$REHOME" down --no-report --quiet
+    run --separate-stderr "$REHOME" status
+    local said=$output
+    stand_in ssh 'case " $* " in *" -V "* | *" -O "*) ;; *) shift $(($# - 1)); exec sh -c "$1" ;; esac'
+    [[ "$said" == *'gone   pga was stopped by a `down` that did not finish'* && "$said" != *"not by rehome"* ]]
+
+    "$REHOME" start pub --no-wait --quiet
+    "$bin/power" off pub
+    eventually 10 sh -c '"$REHOME" status | grep "pub was killed, or crashed, not by rehome"'
+}

@@ -11,6 +11,7 @@
 #include <linux/magic.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -53,6 +54,33 @@ static bool read_how(const struct cluster *c, const char *name, char ret_how[FAU
     return true;
 }
 
+/* The mark is the date 0 on the pid file. It needs no room on the disk, and it goes with the life
+ * that it is about: a start writes that file anew, and a `down` that ends removes it. */
+void unexpected_exits_expect(const struct cluster *c, const char *name)
+{
+    static const struct timespec times[2] = {{.tv_nsec = UTIME_OMIT}, {0}};
+    char path[WORKDIR_PATH_MAX];
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    (void)utimensat(AT_FDCWD, path, times, AT_SYMLINK_NOFOLLOW);
+}
+
+static bool is_expected(const struct cluster *c, const char *name)
+{
+    char path[WORKDIR_PATH_MAX];
+    struct stat st;
+    workdir_proc_path(c, name, "pid", path, sizeof path);
+    return stat(path, &st) == 0 && st.st_mtime == 0;
+}
+
+static json_t *exit_json(const struct cluster *c, const char *name)
+{
+    char how[FAULTS_TEXT_LEN] = "was stopped by a `down` that did not finish";
+    const bool by_down = is_expected(c, name);
+    const bool by_itself = !by_down && read_how(c, name, how);
+    return json_pack("{s:s, s:s, s:b, s:b}", "target", name, "how", how, "by_itself", by_itself,
+                     "by_down", by_down);
+}
+
 static bool is_known(const struct faults *faults, const char *name)
 {
     for (uint32_t i = 0; i < faults->n; i++) {
@@ -71,10 +99,7 @@ json_t *unexpected_exits_json(const struct cluster *c, const struct faults *faul
     for (uint32_t i = 0; i < c->topology.procs_n; i++) {
         const char *name = c->topology.procs[i].name;
         if (!is_known(faults, name) && proc_ended(c, name)) {
-            char how[FAULTS_TEXT_LEN];
-            const bool by_itself = read_how(c, name, how);
-            json_array_append_new(list, json_pack("{s:s, s:s, s:b}", "target", name, "how", how,
-                                                  "by_itself", by_itself));
+            json_array_append_new(list, exit_json(c, name));
         }
     }
     return list;
@@ -85,7 +110,8 @@ void unexpected_exits_text(const json_t *one, char ret[FAULTS_TEXT_LEN],
 {
     const char *name = json_string_value(json_object_get(one, "target"));
     const char *how = json_string_value(json_object_get(one, "how"));
-    bool by_others = !json_is_true(json_object_get(one, "by_itself"));
+    const bool by_others = !json_is_true(json_object_get(one, "by_itself")) &&
+                           !json_is_true(json_object_get(one, "by_down"));
     snprintf(ret, FAULTS_TEXT_LEN, "%s %s%s", name, how, by_others ? ", not by rehome" : "");
     snprintf(ret_undo, FAULTS_TEXT_LEN, "rehome start %s", name);
 }

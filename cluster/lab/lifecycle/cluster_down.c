@@ -3,6 +3,7 @@
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/breaking/reconcile.h"
+#include "cluster/lab/breaking/unexpected_exits.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/deploy.h"
 #include "cluster/lab/host/disk_loss.h"
@@ -76,7 +77,9 @@ static int stop_all(const struct cluster *c, const struct workdir_names *procs)
         for (uint32_t i = 0; i < procs->n; i++) {
             if (stops_now(c, procs->at[i], order[k])) {
                 (void)proc_signal(c, procs->at[i], SIGCONT, NULL);
-                (void)proc_signal(c, procs->at[i], SIGTERM, NULL);
+                if (proc_signal(c, procs->at[i], SIGTERM, NULL)) {
+                    unexpected_exits_expect(c, procs->at[i]);
+                }
             }
         }
         for (uint32_t i = 0; i < procs->n; i++) {
