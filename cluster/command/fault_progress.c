@@ -56,7 +56,7 @@ static bool has_settled(struct view *s, uint32_t survey_ms)
         return false;
     }
 
-    bool settled = homes.away_busy >= cluster_status_away(&homes);
+    bool settled = cluster_status_on_the_way(&s->cluster_status, &homes) == 0;
     if (island) {
         settled =
             homes.registered - homes.sip_registered + homes.away_busy >= homes.total - homes.sip;

@@ -79,10 +79,7 @@ static bool find_devices(struct view *s, char ret[WHAT_LEN])
     }
 
     cluster_view_homes(s, &homes);
-    uint32_t n = cluster_status_away(&homes) - homes.away_busy;
-    if (s->cluster.topology.policies.fallback == FALLBACK_MANUAL) {
-        n = min(n, homes.unregistered); /* the others stay where they are */
-    }
+    const uint32_t n = cluster_status_on_the_way(&s->cluster_status, &homes);
 
     snprintf(ret, WHAT_LEN, "%u %s on the way", n, plural_of(n, "device is", "devices are"));
     return n > 0;

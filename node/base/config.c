@@ -65,8 +65,19 @@ const char *config_problem(const struct topology *t, const char *text)
     return "nothing in the cluster reads configuration of that name";
 }
 
-const char *config_fallback(const char *text)
+const char *config_fallback(const struct event *e)
 {
     static const char prefix[] = "fallback=";
-    return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
+    const bool sets = e->kind == EVENT_CONFIG_WRITTEN || e->kind == EVENT_CONFIG_LOADED;
+    return sets && strncmp(e->text, prefix, strlen(prefix)) == 0 ? e->text + strlen(prefix) : NULL;
+}
+
+enum fallback config_policy(const struct topology *t, const char *value_or_null)
+{
+    for (enum fallback f = 0; value_or_null != NULL && f < FALLBACK_COUNT; f++) {
+        if (strcmp(value_or_null, fallback_text(f)) == 0) {
+            return f;
+        }
+    }
+    return t->policies.fallback;
 }

@@ -8,13 +8,17 @@
 #ifndef NODE_BASE_CONFIG_H
 #define NODE_BASE_CONFIG_H
 
+#include "node/base/event.h"
 #include "node/base/topology.h"
 
 #define CONFIG_KEY_LEN 32 /* with its NUL */
 
 /* Returns the reason for refusing "key=value", worded for the user, or NULL if it is valid. */
 const char *config_problem(const struct topology *t, const char *text);
-/* The value that "key=value" gives to `fallback`, within `text`; NULL if it sets another key. */
-const char *config_fallback(const char *text);
+/* The value of `fallback` that a node has written or loaded, within the event's text. NULL for any
+ * other event. */
+const char *config_fallback(const struct event *e);
+/* The policy under this value of the setting `fallback`; without one, that of the topology. */
+enum fallback config_policy(const struct topology *t, const char *value_or_null);
 
 #endif

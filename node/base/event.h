@@ -315,7 +315,9 @@
       "value: us until it is due, 0 if a cut holds it; value2: term, if it has one")               \
     X(CONFIRM_RECEIVED, confirm_received,                                                          \
       "a simulated node received such a message of peer as confirm_sent tells; text: its fields; " \
-      "value2: term, if it has one")
+      "value2: term, if it has one")                                                               \
+    X(CONFIG_LOADED, config_loaded,                                                                \
+      "a node has the setting fallback from a snapshot; text: name=value; value: Raft index")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };

@@ -78,6 +78,7 @@
     X(LOOKED_UP, looked_up, value, question, NUMBER)                        \
     X(LOOKED_UP, looked_up, value2, state, DEVICE_STATE)                    \
     X(CONFIG_WRITTEN, config_written, value, index, NUMBER)                 \
+    X(CONFIG_LOADED, config_loaded, value, index, NUMBER)                   \
     X(WRITE_ASKED, write_asked, value, request, NUMBER)                     \
     X(WRITE_ASKED, write_asked, value2, content, NUMBER)                    \
     X(WRITE_ANSWERED, write_answered, value, request, NUMBER)               \
@@ -294,6 +295,12 @@ static inline int64_t event_applied_index(const struct event *e)
 {
     ASSERT(e->kind == EVENT_OWNER_CHANGED || e->kind == EVENT_RAFT_SNAPSHOT ||
            e->kind == EVENT_STATE_HASH || e->kind == EVENT_RAFT_ERA);
+    return e->value;
+}
+
+static inline int64_t event_config_index(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_CONFIG_WRITTEN || e->kind == EVENT_CONFIG_LOADED);
     return e->value;
 }
 

@@ -210,6 +210,9 @@ void node_op_status(const struct node *n, struct msg_op_node_status *ret)
                                    .devices = registry_devices(&n->registry),
                                    .abstains = replica_rejoin_abstains(r)};
 
+    const char *fallback = registry_config(&n->registry, "fallback");
+    snprintf(s.fallback, sizeof s.fallback, "%s", fallback != NULL ? fallback : "");
+
     const struct members members =
         members_with(replica_members(r), n->config.self, replica_members_own(r));
     s.voters = members.voters;

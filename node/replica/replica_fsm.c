@@ -155,9 +155,25 @@ void replica_fsm_slice(struct replica *r)
     }
 }
 
+/* The checks must know `fallback`, and its write may be older than the run. Its absence is news only
+ * if it replaces a value: this node's, or one from before a restore. */
+static void trace_fallback(const struct replica *r, bool was_set)
+{
+    const char *value = registry_config(r->config.registry, "fallback");
+    if (value == NULL && !was_set && r->config.era.index == 0) {
+        return;
+    }
+
+    struct event event = {.kind = EVENT_CONFIG_LOADED,
+                          .value = (int64_t)registry_applied(r->config.registry)};
+    snprintf(event.text, sizeof event.text, "fallback=%s", value != NULL ? value : "");
+    trace(r, &event);
+}
+
 static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
 {
     struct replica *r = fsm->data;
+    const bool had_fallback = registry_config(r->config.registry, "fallback") != NULL;
     enum err err = registry_snapshot_decode(r->config.registry, &r->decoded, buf->base, buf->len);
     if (err != ERR_OK) {
         /* The process logs this text. libraft would leave that of an earlier, harmless error. */
@@ -186,6 +202,7 @@ static int fsm_restore(struct raft_fsm *fsm, struct raft_buffer *buf)
         event.value = (int64_t)r->hashed;
     }
     trace(r, &event);
+    trace_fallback(r, had_fallback);
     return 0;
 }
 

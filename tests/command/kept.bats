@@ -61,6 +61,28 @@ follow_advice() {
         jq_true '.changes == [{what: "profile", how: "changed", names: []}]'
 }
 
+@test "status and the checks know a kept fallback=manual, after snapshots and after an edit" {
+    knows_it() { "$REHOME" events --kind config_loaded --json | jq_true '.events[-1].text == "fallback=manual"'; }
+    up
+    "$REHOME" config set fallback=manual --quiet
+    for node in pub sub1 sub2; do "$REHOME" raft snapshot "$node" --quiet; done
+    down
+    up
+    knows_it
+
+    "$REHOME" kill sub1 --quiet
+    "$REHOME" start sub1 --quiet
+    "$REHOME" wait healthy --timeout 20s
+    "$REHOME" status --json | jq_true '.devices.by_node.sub2 > 0'
+    "$REHOME" down --quiet
+    "$REHOME" check latest --json | jq_true 'all(.checks[]; .id != "HOME-1" or .verdict != "fail")'
+    "$REHOME" status --run latest --json | jq_true '.healthy and .devices.by_node.sub2 > 0'
+
+    add_phones_first
+    up
+    knows_it
+}
+
 @test "after an edit that moves every id, the state is carried over and a failure is judged as before" {
     up
     "$REHOME" forward 1040 1041 --quiet

@@ -87,7 +87,7 @@ static const char *advise_on_timeout(const struct scenario_step_state *st,
     if (needs_calls && advise_on_calls(st) != NULL) {
         return advise_on_calls(st);
     }
-    if (needs_home && t->policies.fallback == FALLBACK_MANUAL) {
+    if (needs_home && st->cluster_status->fallback == FALLBACK_MANUAL) {
         return "With `fallback: manual` no device goes home by itself, so write `healthy` in place "
                "of this step, or change that policy.";
     }

@@ -132,36 +132,6 @@ static void read_events(void *context, tail_event *each, void *each_context)
     tail_read(live->tail, each, each_context);
 }
 
-/* The newest write of the setting `fallback`. */
-struct fallback_write {
-    int64_t index;
-    bool manual;
-};
-
-/* A node that replays its log reports earlier settings again. */
-static void note_fallback(void *context, const struct event *e, const char *line)
-{
-    (void)line;
-    struct fallback_write *newest = context;
-    const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
-    if (value != NULL && event_config_written_index(e) >= newest->index) {
-        newest->index = event_config_written_index(e);
-        newest->manual = strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0;
-    }
-}
-
-/* A read would need a node that is up, so this goes by the writes that the nodes have logged. */
-static bool fallback_is_manual(void *context)
-{
-    const struct scenario_live *live = context;
-    struct fallback_write newest = {0};
-    struct tail *tail = tail_new(live->cluster, live->cluster->began_us);
-
-    tail_read(tail, note_fallback, &newest);
-    tail_free(&tail);
-    return newest.manual;
-}
-
 struct scenario_step_ops scenario_live(struct scenario_live *live)
 {
     return (struct scenario_step_ops){.context = live,
@@ -174,7 +144,6 @@ struct scenario_step_ops scenario_live(struct scenario_live *live)
                                       .undo = undo,
                                       .read_events = read_events,
                                       .change_member = change_member,
-                                      .fallback_is_manual = fallback_is_manual,
                                       .notice_ms = NOTICE_MS,
                                       .writes_events = true};
 }

@@ -144,7 +144,7 @@ static bool can_come(const struct scenario_step_state *st, const struct scenario
         return false;
     }
     if (part->step == SCENARIO_PHONES_HOME) {
-        return t->policies.fallback != FALLBACK_MANUAL;
+        return st->cluster_status->fallback != FALLBACK_MANUAL;
     }
     if (part->step == SCENARIO_ROUTED) {
         return !st->traffic_off && t->policies.login != LOGIN_MANUAL &&

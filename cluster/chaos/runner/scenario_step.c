@@ -89,19 +89,14 @@ static uint32_t agents_who_could_log_in(struct scenario_step_state *st)
     return could;
 }
 
-/* A scenario plays no administrator, and logs no agent in. So the step does not wait for what the
- * policies `fallback` and `login` leave to those people. */
-static bool is_healthy(struct scenario_step_state *st, enum fallback fallback)
+/* A scenario logs no agent in. So the step does not wait for what the policy `login` leaves to
+ * people. */
+static bool is_healthy(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     struct cluster_status_homes homes;
     if (!homes_of(st, &homes)) {
         return false;
-    }
-
-    if (fallback == FALLBACK_MANUAL) {
-        homes.at_home = homes.registered - homes.sip_registered;
-        homes.away_busy = homes.in_call;
     }
 
     struct cluster_status *status = memory_bytes(sizeof *status);
@@ -122,7 +117,7 @@ static bool is_rehomed(struct scenario_step_state *st)
     if (!homes_of(st, &h)) {
         return false;
     }
-    uint32_t left = cluster_status_away(&h) - h.away_busy;
+    uint32_t left = cluster_status_on_the_way(st->cluster_status, &h);
     return left == 0 || missing(st, "%u of %u devices have not moved", left, h.total - h.sip);
 }
 
@@ -406,7 +401,7 @@ static bool condition_holds(struct scenario_step_state *st, const struct scenari
 {
     switch (step->step) {
     case SCENARIO_HEALTHY:
-        return is_healthy(st, st->cluster->topology.policies.fallback);
+        return is_healthy(st);
     case SCENARIO_TRAFFIC:
         return scenario_traffic_is_up(st, step, st->overtime.us > 0);
     case SCENARIO_REHOMED:
@@ -534,21 +529,11 @@ static bool has_driven_agents(struct scenario_step_state *st)
     return true;
 }
 
-/* Whether only a configured `fallback=manual` keeps the cluster from being healthy. Finding that
- * setting is too slow for every poll. */
-static bool is_healthy_as_configured(struct scenario_step_state *st)
-{
-    const struct scenario_step_ops *ops = st->ops;
-    return ops->fallback_is_manual != NULL && ops->fallback_is_manual(ops->context) &&
-           is_healthy(st, FALLBACK_MANUAL);
-}
-
 /* Whether a step that has reached its deadline counts as done all the same. */
 static bool is_good_enough(struct scenario_step_state *st, const struct scenario_step *step)
 {
     const bool rests = step->step == SCENARIO_QUIET || step->step == SCENARIO_SETTLED;
     return step->step == SCENARIO_LOOK_ON ||
-           (step->step == SCENARIO_HEALTHY && is_healthy_as_configured(st)) ||
            (rests && (has_sip_phones(st) || has_driven_agents(st))) ||
            (step->step == SCENARIO_PHONES_HOME && phones_are_home(st, true)) ||
            (step->step == SCENARIO_TRAFFIC && scenario_traffic_is_up(st, step, true));

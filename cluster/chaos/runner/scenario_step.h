@@ -41,9 +41,6 @@ struct scenario_step_ops {
     void (*read_events)(void *context, tail_event *each, void *each_context);
     /* Make a node a member or a spare. Prints any error. */
     int (*change_member)(void *context, struct proc_id node, bool joins);
-    /* Whether `rehome config set` has made `fallback` manual. Reads all events, so it is slow. NULL
-     * in the simulation, where nobody configures that. */
-    bool (*fallback_is_manual)(void *context);
     uint32_t notice_ms; /* how long an order that does not wait listens for a refusal */
     /* The simulation, for the steps that only it can play; NULL for real processes. */
     struct sim_world *world;

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/figures/site_devices.h"
 #include "cluster/judge/figures/site_faults.h"
+#include "node/base/config.h"
 #include "node/base/minmax.h"
 #include "node/base/whole.h"
 
@@ -410,6 +411,14 @@ static void take_commits(struct site_commits *c, const struct event *e)
 
 /* -- Events. -- */
 
+static void take_setting(struct site_life *life, const struct event *e)
+{
+    const char *value = config_fallback(e);
+    if (value != NULL) {
+        snprintf(life->fallback, sizeof life->fallback, "%s", value);
+    }
+}
+
 /* Positions and counters, on which no status depends. */
 static void take_progress(struct site_state *s, const struct event *e)
 {
@@ -439,6 +448,10 @@ static void take_progress(struct site_state *s, const struct event *e)
     case EVENT_RAFT_SNAPSHOT:
         p->raft.snapshot = event_raft_snapshot_index(e);
         p->raft.applied = max(p->raft.applied, p->raft.snapshot);
+        break;
+    case EVENT_CONFIG_WRITTEN:
+    case EVENT_CONFIG_LOADED:
+        take_setting(&p->life, e);
         break;
     case EVENT_RAFT_PROGRESS:
         s->procs[e->peer.v].raft.progress = event_raft_progress_served(e);

@@ -48,6 +48,7 @@ struct site_life {
     struct proc_id side;   /* of a desktop server: the PG side that it serves; none: no service */
     uint32_t monitors;
     enum mds_state mds;
+    char fallback[16]; /* of a node: that setting, as it has applied it; "": none */
 };
 
 /* The last that is known of a node's Raft, also while the node is down. */

@@ -56,6 +56,7 @@ rehome_library(recording
     USES base proto database check figures
     PACKAGES sqlite3 jansson)
 
+rehome_test(carried_events USES recording)
 rehome_test(line USES recording good_files)
 rehome_test(runfile USES recording good_files)
 rehome_test(looks USES recording good_files)

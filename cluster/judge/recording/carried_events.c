@@ -163,7 +163,7 @@ static struct entry entry_of(const struct event *e, size_t index)
         entry.key[3] = e->peer.v;
     } else if (rule == RULE_VALUE) {
         entry.key[3] = e->value;
-    } else if (e->kind == EVENT_CONFIG_WRITTEN && config_fallback(e->text) != NULL) {
+    } else if (config_fallback(e) != NULL) {
         entry.key[3] = 1; /* HOME-1 needs this setting, so no other write outdates it */
     }
     if (rule == RULE_TEXT || rule == RULE_LINK) {

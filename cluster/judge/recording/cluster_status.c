@@ -1,5 +1,6 @@
 #include "cluster/judge/recording/cluster_status.h"
 
+#include "node/base/config.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
@@ -93,6 +94,9 @@ void cluster_status_total(const struct topology *t, struct cluster_status *s)
 {
     find_leader(t, s);
     s->members = find_members(t, s);
+
+    const struct proc_id node = cluster_status_node(s, t);
+    s->fallback = config_policy(t, proc_id_some(node) ? s->procs[node.v - 1].node.fallback : NULL);
 
     for (uint32_t i = 0; i < t->procs_n; i++) {
         const struct cluster_status_proc *p = &s->procs[i];
@@ -297,6 +301,8 @@ void cluster_status_count_homes(const struct cluster_status *s, const struct top
         if (!home && is_busy(busy, rows[i].device)) {
             ret->away_busy++;
             ret->phones_away_busy += info.kind == DEVICE_KIND_PHONE;
+        } else if (!home && served && rows[i].node.v <= t->procs_n) {
+            ret->at_backup += cluster_status_serves(s, t, rows[i].node);
         }
     }
 
@@ -334,6 +340,14 @@ void cluster_status_count_sip_calls(const struct topology *t, struct msg_op_call
 uint32_t cluster_status_away(const struct cluster_status_homes *homes)
 {
     return homes->total - homes->sip - homes->at_home;
+}
+
+uint32_t cluster_status_on_the_way(const struct cluster_status *s,
+                                   const struct cluster_status_homes *homes)
+{
+    const uint32_t away = cluster_status_away(homes);
+    const uint32_t stay = s->fallback == FALLBACK_MANUAL ? homes->at_backup : 0;
+    return away - min(away, homes->away_busy + stay);
 }
 
 __attribute__((format(printf, 2, 3))) static bool not_healthy(char *ret_why, const char *format,
@@ -509,12 +523,12 @@ bool cluster_status_healthy(const struct cluster_status *s, const struct topolog
         return not_healthy(ret_why, "%u of %u phones are in SRST", s->phones_srst, s->phones);
     }
 
-    const uint32_t away = cluster_status_away(homes);
-    if (away > homes->away_busy) {
-        const uint32_t idle = away - homes->away_busy;
-        return not_healthy(ret_why, "%u idle %s of %u %s not registered at home", idle,
+    const uint32_t idle = cluster_status_on_the_way(s, homes);
+    if (idle > 0) {
+        return not_healthy(ret_why, "%u idle %s of %u %s not registered%s", idle,
                            plural_of(idle, "phone or gateway", "phones and gateways"),
-                           homes->total - homes->sip, plural_of(idle, "is", "are"));
+                           homes->total - homes->sip, plural_of(idle, "is", "are"),
+                           s->fallback == FALLBACK_MANUAL ? "" : " at home");
     }
 
     const uint32_t agents = agents_of_fleets(t) + s->driven_logged_in;

@@ -43,6 +43,7 @@ struct cluster_status {
     uint64_t term;
     uint64_t commit; /* the leader's */
     struct members members;
+    enum fallback fallback;   /* the setting, or without one the topology's policy */
     uint32_t nodes, nodes_up; /* voters only */
     /* Sums over fleets. */
     uint32_t phones, gateways, phones_registered, gateways_registered;
@@ -62,6 +63,7 @@ struct cluster_status_homes {
     /* A SIP device comes and goes as its user likes, so it is neither at home nor away. */
     uint32_t at_home;       /* with the first living member of their group */
     uint32_t gateways_away; /* not at home */
+    uint32_t at_backup;     /* idle, and with another node that serves */
     uint32_t in_call;       /* owner lost, call preserved */
     uint32_t unregistered;
     uint32_t away_busy;        /* not at home, and in a call: they may stay where they are */
@@ -118,7 +120,11 @@ void cluster_status_count_sip_calls(const struct topology *t, struct msg_op_call
                                     struct cluster_status_homes *homes);
 /* How many devices of fleets are not at home. */
 uint32_t cluster_status_away(const struct cluster_status_homes *homes);
-/* Whether the cluster is healthy: everything up, one leader, leases, devices at home or busy, one
+/* How many of those have yet to move. One in a call need not, and under `fallback: manual` neither
+ * need one that has a server. */
+uint32_t cluster_status_on_the_way(const struct cluster_status *s,
+                                   const struct cluster_status_homes *homes);
+/* Whether the cluster is healthy: everything up, one leader, leases, no device on the way, one
  * active side a pair with all monitors, agents logged in. It needs no SIP device, and no agent
  * at one. `ret_why`: the first unmet condition. */
 bool cluster_status_healthy(const struct cluster_status *s, const struct topology *t,

@@ -72,13 +72,7 @@ bool device_move_pending(const struct callmanager *cm, struct device_id device)
 /* The fall-back policy: the registry's setting if there is one, else the topology's. */
 static enum fallback fallback_policy(const struct callmanager *cm)
 {
-    const char *word = registry_config(cm->registry, "fallback");
-    for (enum fallback f = 0; word != NULL && f < FALLBACK_COUNT; f++) {
-        if (strcmp(word, fallback_text(f)) == 0) {
-            return f;
-        }
-    }
-    return cm->topology->policies.fallback;
+    return config_policy(cm->topology, registry_config(cm->registry, "fallback"));
 }
 
 /* The slot for the device's fall-back: its present one or a free one. Returns NULL if too many

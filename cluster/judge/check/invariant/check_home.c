@@ -308,7 +308,7 @@ static int64_t drained_at(const struct history *h, struct device_id device, uint
 }
 
 /* Until when `fallback` was manual: 0 if never, HISTORY_FOREVER if it still is. The topology's
- * `manual` holds whatever is configured, because the step `healthy` then waits for no device. */
+ * `manual` holds whatever is configured, because a stored run need not have waited for devices. */
 static int64_t manual_until(const struct history *h)
 {
     if (h->topology->policies.fallback == FALLBACK_MANUAL) {
@@ -319,14 +319,14 @@ static int64_t manual_until(const struct history *h)
     int64_t newest = 0;
     for (size_t i = 0; i < h->events_n; i++) {
         const struct event *e = &h->events[i];
-        const char *value = e->kind == EVENT_CONFIG_WRITTEN ? config_fallback(e->text) : NULL;
+        const char *value = config_fallback(e);
 
         /* A node that replays its log reports earlier settings again. */
-        if (value == NULL || event_config_written_index(e) < newest) {
+        if (value == NULL || event_config_index(e) < newest) {
             continue;
         }
 
-        newest = event_config_written_index(e);
+        newest = event_config_index(e);
         if (strcmp(value, fallback_text(FALLBACK_MANUAL)) == 0) {
             until = HISTORY_FOREVER;
         } else {
@@ -409,13 +409,8 @@ static void note_away(const struct history *h, struct tally *t, struct device_id
 
 /* Count the idle devices that are at the first living member of their group when the run ends.
  * Devices whose time to settle is not over yet count only if all of them have arrived. */
-static void count_at_home(const struct history *h, struct tally *t)
+static void count_at_home(const struct history *h, int64_t manual_us, struct tally *t)
 {
-    const int64_t manual_us = manual_until(h);
-    if (manual_us == HISTORY_FOREVER) {
-        return; /* devices do not go home by themselves */
-    }
-
     int64_t settle = way_home_us(h->topology);
     int64_t calm = max(history_visible_calm_since(h), manual_us);
     uint64_t early = 0;
@@ -523,8 +518,12 @@ void check_home_1(const struct history *h, struct check_result *ret)
         }
     }
 
-    if (history_covers(h, h->end_us)) {
-        count_at_home(h, &home);
+    /* While devices do not go home by themselves, one that no fault moves is no case. */
+    const int64_t manual_us = manual_until(h);
+    if (manual_us == HISTORY_FOREVER) {
+        ret->must = false;
+    } else if (history_covers(h, h->end_us)) {
+        count_at_home(h, manual_us, &home);
     }
     uint64_t bad = moved.expected - moved.moved + (home.expected - home.moved);
 

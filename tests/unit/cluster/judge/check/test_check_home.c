@@ -209,6 +209,32 @@ TEST(test_check_home__home_1_lets_a_phone_stay_while_fallback_is_configured_as_m
     }
 }
 
+TEST(test_check_home__home_1_knows_the_newest_setting_that_a_snapshot_held)
+{
+    static const struct {
+        const char *loaded, *written;
+        int64_t written_index;
+        bool fails;
+    } cases[] = {{"fallback=manual", "note.a=b", 31, false},
+                 {"fallback=manual", "fallback=auto", 29, false},
+                 {"fallback=manual", "fallback=", 31, true},
+                 {"fallback=", "fallback=manual", 29, true}};
+
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        good_run_make();
+        stays_away(9);
+        struct event *loaded = configure(cases[i].loaded, GOOD_FAULT - 2000 * GOOD_MS);
+        loaded->kind = EVENT_CONFIG_LOADED;
+        loaded->value = 30;
+        configure(cases[i].written, GOOD_FAULT - 1000 * GOOD_MS)->value = cases[i].written_index;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict == VERDICT_FAIL, cases[i].fails);
+        assert_int_equal(good_run_judged("HOME-1")->must, cases[i].fails);
+        history_free(&good);
+    }
+}
+
 /* The last fault is not a node's, and the run ends before the devices have to be at home. It passes
  * if all are at home, and is inconclusive if one is not. */
 TEST(test_check_home__home_1_passes_before_the_bound_if_all_devices_are_home)

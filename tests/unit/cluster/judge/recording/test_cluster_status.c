@@ -185,6 +185,32 @@ TEST_WITH(test_cluster_status__sip_phones_and_their_agents_may_be_absent, health
     assert_false(healthy());
 }
 
+TEST_WITH(test_cluster_status__under_the_setting_manual_a_device_needs_only_a_server,
+          healthy_cluster, NULL)
+{
+    struct msg_op_device rows[64];
+    for (uint32_t v = 1; v <= 64; v++) {
+        rows[v - 1] = (struct msg_op_device){.device = {v},
+                                             .state = DEVICE_STATE_REGISTERED,
+                                             .node = topology_proc_named(&topology, "sub2")};
+    }
+    const uint32_t n = topology_devices(&topology) - topology.dialled_n;
+    assert_true(n <= 64);
+
+    proc("sub1")->node.raft = RAFT_STATE_LEADER;
+    cluster_status_total(&topology, &cluster_status);
+    cluster_status_count_homes(&cluster_status, &topology, rows, n, 1, NULL, &homes);
+    assert_false(healthy());
+
+    snprintf(proc("sub1")->node.fallback, sizeof proc("sub1")->node.fallback, "manual");
+    cluster_status_total(&topology, &cluster_status);
+    assert_true(healthy());
+
+    rows[0].state = DEVICE_STATE_UNREGISTERED;
+    cluster_status_count_homes(&cluster_status, &topology, rows, n, 1, NULL, &homes);
+    assert_false(healthy());
+}
+
 TEST_WITH(test_cluster_status__a_leader_of_an_earlier_era_is_named, healthy_cluster, NULL)
 {
     proc("sub1")->node.raft = RAFT_STATE_LEADER;
