@@ -22,6 +22,12 @@ int registry_read_error(const struct view *s, struct proc_id node, enum err err,
         return outcome_error(OUTCOME_UNREACHABLE, "rehome raft", "%s cannot answer that now: %s",
                              name, reason_meaning(reason));
     }
+    if (err == ERR_FULL) {
+        return outcome_error(OUTCOME_TIMEOUT, "try again, or at another node",
+                             "%s cannot give the list at one index: it kept no copy for this read, "
+                             "and the registry changed between the pages of each try",
+                             name);
+    }
     return outcome_error(err == ERR_TIMEOUT ? OUTCOME_TIMEOUT : OUTCOME_UNREACHABLE,
                          "rehome status", "%s does not answer: %s", name, err_text(err));
 }

@@ -45,6 +45,7 @@ rehome_test(workload USES process_recorder)
 
 rehome_library(node PURE
     SOURCES
+        list_copies.c
         node.c
         node_op.c
     USES replica callmanager ctimanager island sip)

@@ -14,6 +14,7 @@
 #define NODE_PROCESS_NODE_H
 
 #include "node/edge/sip/sip_call_hooks.h"
+#include "node/process/list_copies.h"
 #include "node/replica/member.h"
 #include "node/role/callmanager/callmanager.h"
 #include "node/role/ctimanager/ctimanager.h"
@@ -92,9 +93,10 @@ struct node {
     uint32_t reads_first, reads_n;
     struct node_operation reads[MEMBER_READS_MAX]; /* a ring, in the order of the member's reads */
     bool transferring;                             /* an operation waits for a new leader */
-    struct instant changed[DEVICES_MAX + 1];       /* when this node saw a device change */
-    uint64_t hashed; /* the applied index whose hash was last traced */
-    uint64_t seen;   /* the applied index at the last poll */
+    struct list_copies copies;
+    struct instant changed[DEVICES_MAX + 1]; /* when this node saw a device change */
+    uint64_t hashed;                         /* the applied index whose hash was last traced */
+    uint64_t seen;                           /* the applied index at the last poll */
     struct instant quiet_at;
     struct msg out;
     bool ended;       /* SHUTDOWN was requested, or `failure`; the driver checks after each event */
@@ -104,7 +106,7 @@ struct node {
     struct incarnation outlived;
 };
 
-/* Initialize a stopped node in the caller's zeroed storage (about 20 MiB, much of it never
+/* Initialize a stopped node in the caller's zeroed storage (about 30 MiB, much of it never
  * touched). Returns the errors of member_init and ctimanager_init; nothing needs to be released
  * after one. */
 MUST_CHECK enum err node_init(struct node *n, const struct node_config *config);

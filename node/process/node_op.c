@@ -267,6 +267,21 @@ static struct msg_op_device device_row(const struct node *n, struct device_id id
     return row;
 }
 
+/* The id of a new copy of all devices; 0 if there is no room for one. */
+static uint64_t copy_devices(struct node *n, uint64_t index, bool local)
+{
+    struct list_copy *c =
+        list_copies_begin(&n->copies, n->now, n->config.incarnation, OP_LIST_DEVICES, index);
+    if (c == NULL) {
+        return 0;
+    }
+
+    for (; c->n < registry_devices(&n->registry); c->n++) {
+        c->devices[c->n] = device_row(n, (struct device_id){c->n + 1}, local);
+    }
+    return c->id;
+}
+
 static void send_devices(struct node *n, struct proc_id peer, uint64_t id, uint32_t after,
                          uint32_t most, uint64_t index, bool local)
 {
@@ -287,6 +302,7 @@ static void send_devices(struct node *n, struct proc_id peer, uint64_t id, uint3
         page->rows[page->rows_n++] = device_row(n, (struct device_id){v}, local);
     }
     page->last = v > total;
+    page->copy = !page->last && most > MAX_op_device ? copy_devices(n, index, local) : 0;
 
     world_send(n->config.world, LINK_OPERATOR, peer, m);
 }
@@ -297,6 +313,7 @@ static void refuse_devices(struct node *n, struct proc_id peer, uint64_t id, enu
     m->op_devices.id = id;
     m->op_devices.index = registry_applied(&n->registry);
     m->op_devices.last = true;
+    m->op_devices.copy = 0;
     m->op_devices.reason = reason;
     m->op_devices.rows_n = 0;
     world_send(n->config.world, LINK_OPERATOR, peer, m);
@@ -323,6 +340,25 @@ static void send_text(struct node *n, const struct node_operation *o, enum reaso
     done(n, o->peer, o->id, reason, index, text);
 }
 
+/* As copy_devices, for the forwards or settings that follow this page. */
+static uint64_t copy_texts(struct node *n, enum command table, const struct msg_op_texts *first)
+{
+    const enum op_list what = table == COMMAND_FORWARD ? OP_LIST_FORWARDS : OP_LIST_SETTINGS;
+    struct list_copy *c =
+        list_copies_begin(&n->copies, n->now, n->config.incarnation, what, first->index);
+    if (c == NULL) {
+        return 0;
+    }
+
+    for (struct msg_op_texts page = *first; !page.last; c->n += page.rows_n) {
+        char after[sizeof page.rows[0].key];
+        memcpy(after, page.rows[page.rows_n - 1].key, sizeof after);
+        registry_texts(&n->registry, table, after, &page);
+        memcpy(c->texts + c->n, page.rows, page.rows_n * sizeof page.rows[0]);
+    }
+    return c->id;
+}
+
 static void send_texts(struct node *n, const struct node_operation *o, enum reason reason,
                        uint64_t index)
 {
@@ -337,6 +373,7 @@ static void send_texts(struct node *n, const struct node_operation *o, enum reas
     if (reason == REASON_NONE) {
         registry_texts(&n->registry, o->table, o->text, page);
     }
+    page->copy = !page->last && o->most > MAX_op_text ? copy_texts(n, o->table, page) : 0;
     world_send(n->config.world, LINK_OPERATOR, o->peer, m);
 }
 
@@ -387,6 +424,7 @@ static void list_texts(struct node *n, struct proc_id peer, const struct msg_op_
                                     .id = l->id,
                                     .table = l->what == OP_LIST_FORWARDS ? COMMAND_FORWARD
                                                                          : COMMAND_CONFIG,
+                                    .most = l->most,
                                     .lists = true};
     snprintf(wanted.text, sizeof wanted.text, "%s", l->after_key);
     begin_read(n, wanted, !l->linearizable);
@@ -400,6 +438,11 @@ void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t 
     n->reads_n--;
     n->reads_first = n->reads_n > 0 ? (n->reads_first + 1) % MEMBER_READS_MAX : 0;
 
+    /* The node may have applied more than the read had to wait for, and answers with that. */
+    if (reason == REASON_NONE) {
+        index = max(index, registry_applied(&n->registry));
+    }
+
     if (o->table != COMMAND_NONE) {
         answer_read(n, o, reason, index, false);
     } else if (reason == REASON_NONE) {
@@ -411,7 +454,9 @@ void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t 
 
 static void list(struct node *n, struct proc_id peer, const struct msg_op_list *l)
 {
-    if (l->what == OP_LIST_CALLS) {
+    if (list_copies_page(&n->copies, n->now, l, &n->out)) {
+        world_send(n->config.world, LINK_OPERATOR, peer, &n->out);
+    } else if (l->what == OP_LIST_CALLS) {
         struct msg *m = answer(n, MSG_OP_CALLS);
         m->op_calls.id = l->id;
         m->op_calls.rows_n = callmanager_legs(&n->callmanager, n->now, l->after, MAX_op_call,

@@ -9,4 +9,5 @@ rehome_library(operator
 
 rehome_test(call_traffic USES operator breaking)
 rehome_test(operator USES operator breaking)
+rehome_test(status_poll USES operator breaking)
 rehome_test(tail USES operator)

@@ -11,6 +11,7 @@
 
 #define PAGES_MAX    512
 #define PAGE_WAIT_MS 2000
+#define LIST_TRIES   50 /* of a list whose pages must be of one index */
 
 void status_poll_answer(struct cluster_status_proc *p, const struct msg *answer)
 {
@@ -90,32 +91,42 @@ struct pages {
     uint32_t cursor;                /* of the next page */
     char after_key[CONFIG_KEY_LEN]; /* the same for forwards and settings */
     bool last;                      /* the last page has been received */
+    bool whole;                     /* ask the node to keep a copy for the later pages */
+    uint64_t copy;                  /* the one that it keeps; 0: none */
+    bool mixed;                     /* the pages are of several indexes */
     uint64_t index;
     enum reason reason;
 };
+
+static void take_index(struct pages *p, uint64_t index, uint64_t copy)
+{
+    p->mixed = p->mixed || (p->n > 0 && index != p->index);
+    p->index = index;
+    p->copy = copy;
+}
 
 static enum err take_page(struct pages *p, const struct msg *m)
 {
     if (m->kind == MSG_OP_DEVICES) {
         const struct msg_op_devices *d = &m->op_devices;
+        take_index(p, d->index, d->copy);
         p->rows = memory_append(p->rows, &p->n, d->rows, d->rows_n, sizeof d->rows[0]);
         if (d->rows_n > 0) {
             p->cursor = d->rows[d->rows_n - 1].device.v;
         }
         p->last = d->last || d->rows_n == 0;
-        p->index = d->index;
         p->reason = (enum reason)d->reason;
         return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
     }
 
     if (m->kind == MSG_OP_TEXTS) {
         const struct msg_op_texts *t = &m->op_texts;
+        take_index(p, t->index, t->copy);
         p->rows = memory_append(p->rows, &p->n, t->rows, t->rows_n, sizeof t->rows[0]);
         if (t->rows_n > 0) {
             snprintf(p->after_key, sizeof p->after_key, "%s", t->rows[t->rows_n - 1].key);
         }
         p->last = t->last || t->rows_n == 0;
-        p->index = t->index;
         p->reason = (enum reason)t->reason;
         return p->reason == REASON_NONE ? ERR_OK : ERR_REFUSED;
     }
@@ -148,30 +159,76 @@ static uint32_t read_wait_ms(const struct operator_client *o, bool linearizable)
     return PAGE_WAIT_MS + (linearizable ? patience_ms : 0);
 }
 
-static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
-                     bool linearizable, struct pages *p)
+static void drop_rows(struct pages *p)
 {
-    const uint32_t wait_ms = read_wait_ms(o, linearizable);
+    free(p->rows);
+    p->rows = NULL;
+    p->n = 0;
+}
 
-    enum err err = ERR_OK;
-    for (uint32_t page = 0; page < PAGES_MAX && !p->last && err == ERR_OK; page++) {
-        struct msg question; /* an initializer would clear the whole union */
-        question.kind = MSG_OP_LIST;
-        question.correlation = 0;
-        question.op_list = (struct msg_op_list){
-            .what = (uint32_t)what, .after = p->cursor, .linearizable = linearizable};
-        snprintf(question.op_list.after_key, sizeof question.op_list.after_key, "%s", p->after_key);
+/* An error drops all rows. */
+static enum err ask_page(struct operator_client *o, struct proc_id who, enum op_list what,
+                         bool linearizable, struct pages *p)
+{
+    struct msg question; /* an initializer would clear the whole union */
+    question.kind = MSG_OP_LIST;
+    question.correlation = 0;
+    question.op_list = (struct msg_op_list){.what = (uint32_t)what,
+                                            .after = p->cursor,
+                                            .linearizable = linearizable,
+                                            .most = p->whole && p->n == 0 ? UINT32_MAX : 0,
+                                            .copy = p->copy};
+    snprintf(question.op_list.after_key, sizeof question.op_list.after_key, "%s", p->after_key);
 
-        const struct operator_ask *ask = operator_ask_one(o, who, &question, wait_ms);
-        err = ask->err != ERR_OK ? ask->err : take_page(p, &ask->answer);
-    }
-
+    const struct operator_ask *ask =
+        operator_ask_one(o, who, &question, read_wait_ms(o, linearizable));
+    const enum err err = ask->err != ERR_OK ? ask->err : take_page(p, &ask->answer);
     if (err != ERR_OK) {
-        free(p->rows);
-        p->rows = NULL;
-        p->n = 0;
+        drop_rows(p);
     }
     return err;
+}
+
+/* Each page is as the process has it when it answers. That is good enough to count rows. */
+static enum err list(struct operator_client *o, struct proc_id who, enum op_list what,
+                     struct pages *p)
+{
+    for (uint32_t page = 0; page < PAGES_MAX && !p->last; page++) {
+        TRY(ask_page(o, who, what, false, p));
+    }
+    return ERR_OK;
+}
+
+/* A table of the registry at one index. A node without room for a copy answers each page from its
+ * present state, so begin again if that has changed. ERR_FULL: it changed during each try. */
+static enum err list_at_one_index(struct operator_client *o, struct proc_id node, enum op_list what,
+                                  bool linearizable, struct pages *p)
+{
+    /* In an island, the local rows of devices show claims that are not committed. */
+    const bool local_is_committed =
+        what != OP_LIST_DEVICES || !topology_has_islands(operator_topology(o));
+
+    for (uint32_t tries = 0; tries < LIST_TRIES; tries++) {
+        *p = (struct pages){.whole = true};
+        TRY(ask_page(o, node, what, linearizable, p));
+
+        /* The node now has every write from before this read, so local pages are as good. They
+         * wait for no leader, which leaves little time for a change between them. */
+        if (linearizable && !p->last && p->copy == 0 && local_is_committed) {
+            linearizable = false;
+            drop_rows(p);
+            continue;
+        }
+
+        for (uint32_t page = 1; page < PAGES_MAX && !p->last && !p->mixed; page++) {
+            TRY(ask_page(o, node, what, linearizable, p));
+        }
+        if (!p->mixed) {
+            return ERR_OK;
+        }
+        drop_rows(p);
+    }
+    return ERR_FULL;
 }
 
 enum err status_poll_devices(struct operator_client *o, struct proc_id node, bool linearizable,
@@ -179,9 +236,19 @@ enum err status_poll_devices(struct operator_client *o, struct proc_id node, boo
                              enum reason *ret_reason)
 {
     struct pages p = {0};
-    enum err err = list(o, node, OP_LIST_DEVICES, linearizable, &p);
+    enum err err = list_at_one_index(o, node, OP_LIST_DEVICES, linearizable, &p);
     *ret_reason = p.reason;
     *ret_index = p.index;
+    *ret_rows = p.rows;
+    *ret_n = p.n;
+    return err;
+}
+
+enum err status_poll_places(struct operator_client *o, struct proc_id who,
+                            struct msg_op_device **ret_rows, uint32_t *ret_n)
+{
+    struct pages p = {0};
+    enum err err = list(o, who, OP_LIST_DEVICES, &p);
     *ret_rows = p.rows;
     *ret_n = p.n;
     return err;
@@ -220,9 +287,9 @@ static enum err read_text(struct operator_client *o, const struct status_poll_re
 enum err status_poll_texts(struct operator_client *o, struct status_poll_read *read)
 {
     struct pages p = {0};
-    const enum err err = read->key != NULL
-                             ? read_text(o, read, &p)
-                             : list(o, read->node, read->table, read->linearizable, &p);
+    const enum err err =
+        read->key != NULL ? read_text(o, read, &p)
+                          : list_at_one_index(o, read->node, read->table, read->linearizable, &p);
     read->reason = p.reason;
     read->index = p.index;
     read->rows = p.rows;
@@ -234,7 +301,7 @@ enum err status_poll_calls(struct operator_client *o, struct proc_id who,
                            struct msg_op_call **ret_rows, uint32_t *ret_n)
 {
     struct pages p = {0};
-    enum err err = list(o, who, OP_LIST_CALLS, false, &p);
+    enum err err = list(o, who, OP_LIST_CALLS, &p);
     *ret_rows = p.rows;
     *ret_n = p.n;
     return err;
@@ -244,7 +311,7 @@ enum err status_poll_agents(struct operator_client *o, struct proc_id who,
                             struct msg_op_agent **ret_rows, uint32_t *ret_n)
 {
     struct pages p = {0};
-    enum err err = list(o, who, OP_LIST_AGENTS, false, &p);
+    enum err err = list(o, who, OP_LIST_AGENTS, &p);
     *ret_rows = p.rows;
     *ret_n = p.n;
     return err;
@@ -262,7 +329,7 @@ static void *list_all(struct operator_client *o, const struct cluster_status *s,
         bool keeps = what == OP_LIST_CALLS ? t->procs[i].kind == PROC_FLEET
                                            : t->procs[i].kind == PROC_PG && s->procs[i].pg.active;
         if (keeps && s->procs[i].state == CLUSTER_STATUS_UP &&
-            list(o, (struct proc_id){(uint16_t)(i + 1)}, what, false, &p) == ERR_OK) {
+            list(o, (struct proc_id){(uint16_t)(i + 1)}, what, &p) == ERR_OK) {
             rows = memory_append(rows, ret_n, p.rows, p.n, size);
             free(p.rows);
         }
@@ -318,7 +385,7 @@ static void add_islands(struct operator_client *o, const struct topology *t,
     for (struct proc_id node = {1}; node.v <= t->procs_n; node.v++) {
         struct pages theirs = {0};
         if (cluster_status_may_add(s, t, node, devices->rows, devices->n) &&
-            list(o, node, OP_LIST_DEVICES, false, &theirs) == ERR_OK && theirs.n == devices->n) {
+            list(o, node, OP_LIST_DEVICES, &theirs) == ERR_OK && theirs.n == devices->n) {
             cluster_status_add_island(devices->rows, theirs.rows, theirs.n, node);
         }
         free(theirs.rows);
@@ -331,7 +398,7 @@ static void drop_unacknowledged(struct operator_client *o, struct proc_id fleet,
                                 struct pages *devices)
 {
     struct pages own = {0};
-    err_ignore(list(o, fleet, OP_LIST_DEVICES, false, &own), "the registry's word then stands");
+    err_ignore(list(o, fleet, OP_LIST_DEVICES, &own), "the registry's word then stands");
 
     struct msg_op_device *rows = devices->rows;
     const struct msg_op_device *seen = own.rows;
@@ -358,7 +425,7 @@ static enum err count_homes(struct operator_client *o, const struct cluster *c,
         return ERR_STATE;
     }
 
-    enum err err = list(o, node, OP_LIST_DEVICES, false, &devices);
+    enum err err = list(o, node, OP_LIST_DEVICES, &devices);
     if (err != ERR_OK) {
         return err;
     }

@@ -12,12 +12,17 @@ void status_poll_run(struct operator_client *o, const struct cluster *c, uint32_
 /* Store a process's answer to op_status in the cluster status, and mark the process as up. */
 void status_poll_answer(struct cluster_status_proc *p, const struct msg *answer);
 
-/* All devices as one node has them, in the order of their numbers; `*ret_rows` is freed by the
- * caller. `*ret_reason`: why a linearizable read was refused. */
+/* All devices as one node has them at one index, in the order of their numbers; `*ret_rows` is
+ * freed by the caller. `*ret_reason`: why a linearizable read was refused. ERR_FULL: the node kept
+ * no copy, and its registry changed between the pages of each try. */
 MUST_CHECK enum err status_poll_devices(struct operator_client *o, struct proc_id node,
                                         bool linearizable, struct msg_op_device **ret_rows,
                                         uint32_t *ret_n, uint64_t *ret_index,
                                         enum reason *ret_reason);
+
+/* The devices as a node or a fleet sees them. The rows need not be of one moment. */
+MUST_CHECK enum err status_poll_places(struct operator_client *o, struct proc_id who,
+                                       struct msg_op_device **ret_rows, uint32_t *ret_n);
 
 /* A read of forwards or settings at one node. */
 struct status_poll_read {
@@ -33,6 +38,7 @@ struct status_poll_read {
     enum reason reason; /* with ERR_REFUSED */
 };
 
+/* All rows are of one index. The errors are those of status_poll_devices. */
 MUST_CHECK enum err status_poll_texts(struct operator_client *o, struct status_poll_read *read);
 
 MUST_CHECK enum err status_poll_calls(struct operator_client *o, struct proc_id who,

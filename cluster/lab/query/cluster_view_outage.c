@@ -97,9 +97,7 @@ static void fill_devices(struct site_state *s, struct view *v, struct proc_id wh
 {
     struct msg_op_device *rows = NULL;
     uint32_t n = 0;
-    uint64_t index = 0;
-    enum reason reason = REASON_NONE;
-    err_ignore(status_poll_devices(v->client, who, false, &rows, &n, &index, &reason),
+    err_ignore(status_poll_places(v->client, who, &rows, &n),
                "a process that does not reply serves nobody");
 
     /* A fleet reports only how many of its phones are at a branch router. */

@@ -435,6 +435,71 @@ TEST(test_node__devices_are_listed_in_pages_linearizably)
     alone_end(a);
 }
 
+static const struct msg *ask_list(struct alone *a, enum msg_kind answer, struct msg_op_list list)
+{
+    static struct msg m;
+    const uint32_t got = a->got[answer];
+    m.kind = MSG_OP_LIST;
+    m.op_list = list;
+    deliver(a, LINK_OPERATOR, OPERATOR, &m);
+    return await(a, answer, got + 1);
+}
+
+static void set_forward(struct alone *a, unsigned number, const char *to)
+{
+    struct msg_op_command c = {.verb = OP_VERB_FORWARD};
+    snprintf(c.number, sizeof c.number, "%u", number);
+    snprintf(c.to, sizeof c.to, "%s", to);
+    assert_int_equal(run_command(a, c)->reason, REASON_NONE);
+}
+
+TEST(test_node__the_later_pages_of_a_whole_list_are_of_the_index_of_the_first)
+{
+    struct alone *a = alone_start(true);
+    for (unsigned i = 0; i <= MAX_op_text; i++) {
+        set_forward(a, 1001 + i, "2000");
+    }
+
+    struct msg_op_list texts = {.what = OP_LIST_FORWARDS, .linearizable = true, .most = UINT32_MAX};
+    const struct msg_op_texts *page = &ask_list(a, MSG_OP_TEXTS, texts)->op_texts;
+    const uint64_t index = page->index;
+    texts.copy = page->copy;
+    memcpy(texts.after_key, page->rows[MAX_op_text - 1].key, sizeof texts.after_key);
+
+    struct msg_op_list devices = {.what = OP_LIST_DEVICES, .most = UINT32_MAX};
+    const struct msg_op_devices *rows = &ask_list(a, MSG_OP_DEVICES, devices)->op_devices;
+    const uint64_t devices_index = rows->index;
+    devices.copy = rows->copy;
+    devices.after = MAX_op_device;
+
+    set_forward(a, 1001 + MAX_op_text, "2001");
+    page = &ask_list(a, MSG_OP_TEXTS, texts)->op_texts;
+    assert_true(page->last);
+    assert_int_equal(page->rows_n, 1);
+    assert_int_equal(page->index, index);
+    assert_string_equal(page->rows[0].value, "2000");
+
+    rows = &ask_list(a, MSG_OP_DEVICES, devices)->op_devices;
+    assert_true(rows->last);
+    assert_int_equal(rows->rows_n, 302 - MAX_op_device);
+    assert_int_equal(rows->rows[0].device.v, MAX_op_device + 1);
+    assert_int_equal(rows->index, devices_index);
+    alone_end(a);
+}
+
+TEST(test_node__a_copy_that_is_being_read_is_not_replaced)
+{
+    struct alone *a = alone_start(true);
+    const struct msg_op_list whole = {.what = OP_LIST_DEVICES, .most = UINT32_MAX};
+
+    for (int i = 0; i < LIST_COPIES_MAX; i++) {
+        assert_int_not_equal(ask_list(a, MSG_OP_DEVICES, whole)->op_devices.copy, 0);
+        a->node->copies.at[i].until = INSTANT_NEVER; /* however slow this machine is */
+    }
+    assert_int_equal(ask_list(a, MSG_OP_DEVICES, whole)->op_devices.copy, 0);
+    alone_end(a);
+}
+
 TEST(test_node__a_quiet_node_traces_its_state_hash_once)
 {
     struct alone *a = alone_start(true);
