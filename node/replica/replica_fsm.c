@@ -155,8 +155,8 @@ void replica_fsm_slice(struct replica *r)
     }
 }
 
-/* The checks must know `fallback`, and its write may be older than the run. Its absence is news only
- * if it replaces a value: this node's, or one from before a restore. */
+/* The checks must know `fallback`, and its write may be older than the run. Its absence is news
+ * only if it replaces a value: this node's, or one from before a restore. */
 static void trace_fallback(const struct replica *r, bool was_set)
 {
     const char *value = registry_config(r->config.registry, "fallback");

@@ -289,8 +289,8 @@ static void set_value(json_t *object, const struct topology *t, struct naming na
     }
 }
 
-/* The name of a value that cannot be 0, and is so only because an earlier release did not log it; or
- * NULL. */
+/* The name of a value that cannot be 0, and is so only because an earlier release did not log it;
+ * or NULL. */
 static const char *unrecorded_key(const struct event *e)
 {
     bool lacks_epoch = false;

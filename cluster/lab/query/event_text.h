@@ -14,8 +14,8 @@ const char *event_text_line(const struct topology *t, const struct event *e, cha
 /* Print the event with its time and process, wrapped at spaces if it does not fit (wrap_room). */
 void event_text_put(const struct topology *t, const struct event *e, int room);
 
-/* A new object with the keys of the event's stored `line`, and its values under their names. One that
- * was not recorded is null, also if only the line says so. */
+/* A new object with the keys of the event's stored `line`, and its values under their names. One
+ * that was not recorded is null, also if only the line says so. */
 json_t *event_text_json(const struct topology *t, const struct event *e, const char *line);
 /* Write that object compactly, in a fraction of the time that making it would take. */
 void event_text_put_json(FILE *out, const struct topology *t, const struct event *e,
