@@ -6,8 +6,6 @@
 #include "cluster/lab/operator/membership.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
-#include "node/base/config.h"
-#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
