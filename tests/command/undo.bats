@@ -32,6 +32,18 @@ on_disk() { folder_of "$1"; }
     "$REHOME" check --json | jq_true '.checks[] | select(.id == "REG-3") | .verdict == "pass"'
 }
 
+@test "heal succeeds while the publisher is no member, and says how to delete the settings of a killed run" {
+    rehome() { "$REHOME" "$@"; }
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    "$REHOME" config set note.rehome-trial-4=1 --quiet
+    "$REHOME" raft remove pub --quiet
+
+    run -0 "$REHOME" heal
+    [[ "$output" == *"to delete them: rehome raft add pub && rehome heal"* ]]
+    eval "$(sed -n 's/^to delete them: //p' <<<"$output")"
+    eventually 20 registry_is ""
+}
+
 @test "the keys of a killed run stay out of backups, and up deletes them" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" up --topology small --quiet

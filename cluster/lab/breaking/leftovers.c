@@ -65,8 +65,9 @@ static void delete_key(struct operator_ask *ask, const struct topology *t)
 
 struct keys {
     bool all_read; /* false without a quorum */
+    bool stuck;    /* a setting is left, which only the publisher could delete; it is no member */
     uint32_t n;
-    struct operator_ask found[WORKLOAD_KEYS]; /* the reads that returned a content */
+    struct operator_ask found[WORKLOAD_KEYS]; /* the reads of the keys that can be deleted */
     struct cluster_status status;
 };
 
@@ -74,6 +75,7 @@ static void find_keys(struct operator_client *o, const struct cluster *c, struct
 {
     status_poll_run(o, c, ASK_MS, &ret->status);
     ret->n = 0;
+    ret->stuck = false;
     ret->all_read = proc_id_some(ret->status.leader);
     if (!ret->all_read) {
         return;
@@ -85,12 +87,18 @@ static void find_keys(struct operator_client *o, const struct cluster *c, struct
     }
     operator_ask(o, ret->found, WORKLOAD_KEYS, ASK_MS);
 
+    const bool has_publisher =
+        members_of(ret->status.members, topology_publisher(&c->topology)) != MEMBERSHIP_SPARE;
     for (uint32_t key = 0; key < WORKLOAD_KEYS; key++) {
         const struct operator_ask *ask = &ret->found[key];
         if (ask->err != ERR_OK || ask->answer.op_done.reason != REASON_NONE) {
             ret->all_read = false;
-        } else if (ask->answer.op_done.text[0] != '\0') {
+        } else if (ask->answer.op_done.text[0] == '\0') {
+            continue;
+        } else if (key < WORKLOAD_RANKS || has_publisher) {
             ret->found[ret->n++] = *ask;
+        } else {
+            ret->stuck = true;
         }
     }
 }
@@ -100,7 +108,7 @@ static bool has_keys(struct operator_client *o, const struct cluster *c)
     struct keys *keys = memory_new(1, sizeof *keys);
     find_keys(o, c, keys);
 
-    const bool some = keys->n > 0;
+    const bool some = keys->n > 0 || keys->stuck;
     free(keys);
     return some;
 }
@@ -124,12 +132,24 @@ int leftovers_delete_keys(struct operator_client *o, const struct cluster *c)
         operator_ask(o, keys->found, keys->n, ASK_MS);
         tick_sleep_ms(POLL_MS);
     } while (tick_now_us() < until_us && !tick_interrupted());
+    const bool stuck = keys->stuck;
     free(keys);
 
     if (left) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status; then rehome heal",
                              "cannot delete the test keys of an earlier run: that needs a quorum "
                              "and the publisher");
+    }
+
+    /* They do no harm: lists and backups leave them out. */
+    if (stuck) {
+        char next[ADVICE_MAX] = "rehome raft add";
+        (void)advice_add(next, sizeof next,
+                         topology_name(&c->topology, topology_publisher(&c->topology)));
+        text_add(next, sizeof next, " && rehome heal");
+        outcome_progress(
+            "the test settings of an earlier run stay while the publisher is no member");
+        outcome_advice("to delete them:", next);
     }
     return OUTCOME_DONE;
 }

@@ -14,7 +14,8 @@ void leftovers_forget(const struct cluster *c);
 
 /* Undo all of it. Does nothing while a run lives. Prints any error. */
 MUST_CHECK int leftovers_undo(struct operator_client *o, const struct cluster *c);
-/* Delete the keys of the workload, which must not be at work. Prints any error. */
+/* Delete the keys of the workload, which must not be at work. Its settings stay while the publisher
+ * is no member, which is no error. Prints any error. */
 MUST_CHECK int leftovers_delete_keys(struct operator_client *o, const struct cluster *c);
 
 #endif
