@@ -158,6 +158,44 @@ follow_advice() {
     refused "pga becomes the other side, but holds "
 }
 
+# records_in FOLDER
+records_in() { sqlite3 "$1/icm.db" 'select count(*) from Termination_Call_Detail'; }
+
+# A controller side that was killed has its records in the write-ahead log.
+kill_icma_with_records() {
+    up
+    "$REHOME" wait 'icm[0].tcd_rows > 0'
+    "$REHOME" kill icma --no-wait --quiet
+    down
+    [ -s "$kept/proc/icma/icm.db-wal" ]
+    mkdir "$BATS_TEST_TMPDIR/mine"
+}
+
+@test "the folder of a removed side is set aside, with the records that its database file alone lacks" {
+    kill_icma_with_records
+    edit 's/icma/icm1/'
+    refused "move its whole folder away ($kept/proc/icma)"
+
+    mv "$kept/proc/icma/icm.db" "$BATS_TEST_TMPDIR/mine"
+    run -0 up
+    aside=$(sed -n 's/^the folder of icma is set aside as //p' <<<"$output")
+    [[ "$aside" == "$kept"/removed/icma-* && ! -e "$kept/proc/icma" ]]
+    mv "$BATS_TEST_TMPDIR/mine/icm.db" "$aside"
+    [ "$(records_in "$aside")" -gt 0 ]
+}
+
+@test "a side that is moved keeps the write-ahead log of a database that was taken away" {
+    add_side_b
+    kill_icma_with_records
+    edit 's/\(icma, side:\) A/\1 B/; s/\(icmb, side:\) B/\1 A/'
+    mv "$kept/proc/icma/icm.db" "$BATS_TEST_TMPDIR/mine"
+    mv "$kept/proc/icmb" "$BATS_TEST_TMPDIR"
+
+    run -0 up
+    mv "$(sed -n 's/.*That is kept as \(.*\): put it beside.*/\1/p' <<<"$output")" "$BATS_TEST_TMPDIR/mine/icm.db-wal"
+    [ "$(records_in "$BATS_TEST_TMPDIR/mine")" -gt 0 ]
+}
+
 @test "records that wait in an outbox keep their numbers, even those of agents and phones that are gone" {
     edit 's/ring: 100ms/ring: 5s/; s/talk: 200ms/talk: 30s/' # no agent may end a call before the test does
     up --calls-per-second 0
@@ -234,7 +272,7 @@ follow_advice() {
     add_side_b
     up --calls-per-second 0
     [ "$(cat "$kept/proc/icmb/incarnation")" = 1 ]
-    [ -s "$kept"/proc/.icmb.removed-*/icm.db ]
+    [ -s "$kept"/removed/icmb-*/icm.db ]
 }
 
 # node NAME [WRAPPER...]: run a node by hand, as on a host without `rehome up`.

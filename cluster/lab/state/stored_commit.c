@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #define CHANGING "changing"
+#define REMOVED  "removed" /* outside proc, whose folders are taken for those of processes */
 
 static int failed(const char *verb, const char *path)
 {
@@ -39,19 +40,89 @@ static uint64_t only_in(const struct topology *from, const struct topology *to)
     return procs;
 }
 
-/* Whatever stays behind is moved aside by begin_afresh, should the name be used again. */
-static void retire(const struct cluster *before, uint64_t procs)
+static int set_aside_here(const struct cluster *c, const char *name)
+{
+    char folder[WORKDIR_PATH_MAX];
+    char aside[WORKDIR_PATH_MAX];
+    workdir_path(c, folder, sizeof folder, "proc/%s", name);
+    if (!exists(folder)) {
+        return OUTCOME_DONE;
+    }
+
+    workdir_path(c, aside, sizeof aside, REMOVED);
+    TRY(workdir_make_folder(aside));
+    workdir_path(c, aside, sizeof aside, REMOVED "/%s-%" PRId64, name, tick_wall_us());
+    if (whole_file_rename(folder, aside) != ERR_OK) {
+        return failed("move", folder);
+    }
+
+    outcome_progress("%s of %s is set aside as %s",
+                     backend_of(c)->away ? "what was fetched" : "the folder", name, aside);
+    return OUTCOME_DONE;
+}
+
+/* The state on a machine that another cluster has taken is not ours. */
+static int set_aside_there(const struct cluster *c, struct proc_id id)
+{
+    struct machines_layout l;
+    const char *name = topology_name(&c->topology, id);
+    if (!machines_layout(c, &l) || machines_is_new(c, name)) {
+        return OUTCOME_DONE;
+    }
+
+    struct shell_output aside;
+    const struct machines_job job =
+        machines_job(id,
+                     "d='%s/%s'; to=\"$d.removed-$(date +%%s)\"\n"
+                     "! grep -qsxF -e '%s' '%s/cluster' || [ ! -e \"$d\" ] ||"
+                     " { mv -T \"$d\" \"$to\" && sync '%s' && printf %%s \"$to\"; }",
+                     l.state, name, l.owner, l.etc, l.state);
+    TRY(machines_do(c, job, MACHINES_START_MS, "set its folder aside", &aside));
+
+    if (aside.n > 0) {
+        outcome_progress("the folder of %s is set aside on its machine, as %s", name, aside.text);
+    }
+    shell_output_free(&aside);
+    return OUTCOME_DONE;
+}
+
+/* A side's folder is never deleted: it may hold call records that no count has shown, such as those
+ * in the write-ahead log of a database that was moved away. */
+static bool keeps_records(const struct cluster *c, struct proc_id id)
+{
+    const enum proc_kind kind = topology_proc_of(&c->topology, id)->kind;
+    return kind == PROC_PG || kind == PROC_ICM;
+}
+
+/* Whatever stays behind is moved aside at the deployment, should the name be used again. */
+static void retire_there(const struct cluster *before, uint64_t procs)
+{
+    uint64_t removable = 0;
+    PROC_SET_EACH (id, procs) {
+        if (!keeps_records(before, id) || set_aside_there(before, id) == OUTCOME_DONE) {
+            removable |= proc_set_of(id);
+        }
+    }
+
+    err_ignore(deploy_remove(before, removable, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
+               "it was printed, and the machine is no longer the cluster's");
+}
+
+static int retire(const struct cluster *before, uint64_t procs)
 {
     if (machines_known(before)) {
-        err_ignore(deploy_remove(before, procs, true) == OUTCOME_DONE ? ERR_OK : ERR_IO,
-                   "it was printed, and the machine is no longer the cluster's");
+        retire_there(before, procs);
     }
 
     PROC_SET_EACH (id, procs) {
         char path[WORKDIR_PATH_MAX];
         const char *name = topology_name(&before->topology, id);
-        workdir_proc_path(before, name, "", path, sizeof path);
-        workdir_remove(path);
+        if (keeps_records(before, id)) {
+            TRY(set_aside_here(before, name));
+        } else {
+            workdir_proc_path(before, name, "", path, sizeof path);
+            workdir_remove(path);
+        }
         disk_loss_forget(before, name);
 
         workdir_path(before, path, sizeof path, "keys/%s.cert", name);
@@ -59,18 +130,13 @@ static void retire(const struct cluster *before, uint64_t procs)
         workdir_path(before, path, sizeof path, "keys/%s.cert_secret", name);
         (void)unlink(path);
     }
+    return OUTCOME_DONE;
 }
 
-/* Earlier releases left the folder of a removed process in place, with any call records. */
+/* A folder that already has the name of a new process is not its own, and may hold call records. */
 static int begin_afresh(const struct cluster *c, const char *name)
 {
-    char left[WORKDIR_PATH_MAX];
-    char aside[WORKDIR_PATH_MAX];
-    workdir_proc_path(c, name, "", left, sizeof left);
-    workdir_path(c, aside, sizeof aside, "proc/.%s.removed-%" PRId64, name, tick_wall_us());
-    if (exists(left) && whole_file_rename(left, aside) != ERR_OK) {
-        return failed("move", left);
-    }
+    TRY(set_aside_here(c, name));
     TRY(disk_witness_introduce(c, name));
     TRY(start_mark_forget(c, name));
 
@@ -83,7 +149,7 @@ static int begin_afresh(const struct cluster *c, const char *name)
 /* Steps 3 and 4. */
 static int finish(const struct cluster *before, const struct topology *now)
 {
-    retire(before, only_in(&before->topology, now));
+    TRY(retire(before, only_in(&before->topology, now)));
     const uint64_t added = only_in(now, &before->topology);
     PROC_SET_EACH (id, added) {
         TRY(begin_afresh(before, topology_name(now, id)));

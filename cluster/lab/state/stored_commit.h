@@ -2,7 +2,8 @@
  *
  *     1. changing/ gets the carried state, and then a copy of the old topology.yaml.
  *     2. topology.yaml is replaced. This is the commit.
- *     3. Removed processes lose their folders and keys, and the carried state moves into place.
+ *     3. Removed processes lose their keys and folders; those of sides move to removed/. The
+ *        carried state moves into place.
  *     4. changing/ is removed.
  *
  * If `up` is killed, the next one compares the two topologies: it discards changing/ if they are

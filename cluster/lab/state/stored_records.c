@@ -1,7 +1,9 @@
 #include "cluster/lab/state/stored_records.h"
 
 #include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/proc_folder.h"
 #include "cluster/lab/host/state_copy.h"
+#include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/roster.h"
@@ -11,7 +13,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define FILE_LEN 32
+#define FILE_LEN 64
 #define WHY_LEN  (2 * WORKDIR_PATH_MAX)
 
 static uint64_t sides_of(const struct topology *t)
@@ -22,6 +24,17 @@ static uint64_t sides_of(const struct topology *t)
 static const char *database_of(const struct topology_proc *p)
 {
     return p->kind == PROC_PG ? outbox_db_backend.file : logger_backend.file;
+}
+
+static const char *folder_of(const struct cluster *c, const char *name, char ret[WHY_LEN])
+{
+    struct machines_layout l;
+    if (backend_of(c)->away && machines_layout(c, &l)) {
+        snprintf(ret, WHY_LEN, "%s:%s/%s", name, l.state, name);
+    } else {
+        workdir_path(c, ret, WHY_LEN, "proc/%s", name);
+    }
+    return ret;
 }
 
 /* -- Sides that go, or become another. -- */
@@ -86,8 +99,13 @@ static int check_side(const struct stored_edit *edit, struct proc_id id, const c
                                   p->name, fate, n, plural_of(n, "record", "records"));
     }
     if (n > 0) {
-        return stored_edit_refuse(edit, NULL, "%s %s, but holds %" PRIu64 " call %s", p->name, fate,
-                                  n, plural_of(n, "record", "records"));
+        char folder[WHY_LEN];
+        return stored_edit_refuse(edit, NULL,
+                                  "%s %s, but holds %" PRIu64 " call %s. To go on without them, "
+                                  "move its whole folder away (%s); the database file alone may "
+                                  "lack the newest",
+                                  p->name, fate, n, plural_of(n, "record", "records"),
+                                  folder_of(edit->last, p->name, folder));
     }
     return OUTCOME_DONE;
 }
@@ -99,6 +117,49 @@ int stored_records_check(const struct stored_edit *edit)
         const char *fate = fate_of(edit, id);
         if (fate != NULL) {
             TRY(check_side(edit, id, fate));
+        }
+    }
+    return OUTCOME_DONE;
+}
+
+/* -- A write-ahead log without its database. -- */
+
+static int keep_log_of(const struct cluster *c, struct proc_id id)
+{
+    const struct topology_proc *p = topology_proc_of(&c->topology, id);
+    char log[FILE_LEN];
+    snprintf(log, sizeof log, "%s-wal", database_of(p));
+
+    const struct proc_folder_file files[] = {{database_of(p), 0}, {log, 0}};
+    struct proc_folder_view views[PROCS_MAX + 1];
+    proc_folder_read(c, proc_set_of(id), files, 2, views);
+    struct proc_folder_view *view = &views[id.v];
+    const bool alone = view->answered && !view->at[0].exists && view->at[1].exists;
+    proc_folder_view_deinit(view);
+    if (!alone) {
+        return OUTCOME_DONE;
+    }
+
+    char aside[2 * FILE_LEN];
+    struct proc_folder_job job = {0};
+    snprintf(aside, sizeof aside, "%s.%" PRId64, log, tick_wall_us());
+    proc_folder_add(&job, PROC_FOLDER_MOVE, log, aside);
+    TRY(proc_folder_change(c, id, &job, "set the write-ahead log aside"));
+
+    char folder[WHY_LEN];
+    outcome_progress("the %s of %s is gone, and lacks the newest records without its write-ahead "
+                     "log. That is kept as %s/%s: put it beside the database, as %s",
+                     database_of(p), p->name, folder_of(c, p->name, folder), aside, log);
+    return OUTCOME_DONE;
+}
+
+int stored_records_keep_logs(const struct stored_edit *edit)
+{
+    const struct topology *kept = &edit->last->topology;
+    const uint64_t sides = sides_of(kept);
+    PROC_SET_EACH (id, sides) {
+        if (proc_id_some(roster_proc(kept, id, edit->topology))) {
+            TRY(keep_log_of(edit->last, id));
         }
     }
     return OUTCOME_DONE;
