@@ -38,6 +38,7 @@ rehome_library(command
         pg_switch.c
         phone_account.c
         power_notice.c
+        raft_backup.c
         raft_rescue.c
         recovery_wait.c
         registry_read.c

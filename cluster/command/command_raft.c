@@ -1,5 +1,6 @@
 /* raft: show the nodes' Raft state, log and elections; change the leader and the members. */
 #include "cluster/command/command.h"
+#include "cluster/command/raft_backup.h"
 #include "cluster/command/raft_rescue.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/former_members.h"
@@ -386,9 +387,9 @@ static void check_options(const struct options *o)
                            "%s changes a cluster, and a recorded run can only be read",
                            o->args[0]));
     }
-    if (action != RECOVER && yes) {
+    if (action != RECOVER && action != RESTORE && yes) {
         exit(outcome_error(OUTCOME_USAGE, "rehome raft recover sub1 --yes",
-                           "--yes is about recover"));
+                           "--yes is about recover and restore"));
     }
     if (action >= BACKUP && o->args[1] == NULL) {
         exit(outcome_error(OUTCOME_USAGE,
@@ -433,14 +434,15 @@ const struct options_spec command_raft_spec = {
            "back. NODE is a name or a role. `backup` saves the registry in a file, and `restore` "
            "restarts the nodes with it. "
            "`recover` rebuilds the cluster from the log of the node with that name, after the "
-           "majority is lost for good; it says what may be lost, and asks on a terminal. These "
+           "majority is lost for good; it says what may be lost. `restore` and `recover` ask on a "
+           "terminal, need --yes elsewhere, and first save the newest registry. These "
            "three also work while the cluster is down.",
     .rows = {{"tail", 'n', "N",
               "the last N entries of the log (default: 20), or lines of the trace (100)", NULL,
               &tail},
              {"device", 0, "DEVICE", "only the entries that name this device or number", NULL,
               &device},
-             {"yes", 'y', NULL, "recover without asking", &yes, NULL},
+             {"yes", 'y', NULL, "recover or restore without asking", &yes, NULL},
              OPTIONS_RUN},
     .args_max = 2,
     .check = check_options,
@@ -478,9 +480,9 @@ int command_raft(const struct options *o, struct view *s)
     case RECOVER:
         return raft_rescue_recover(o, s, yes);
     case BACKUP:
-        return raft_rescue_backup(o, s);
+        return raft_backup(o, s);
     case RESTORE:
-        return raft_rescue_restore(o, s);
+        return raft_rescue_restore(o, s, yes);
     }
     UNREACHABLE("every action is listed");
 }

@@ -1,10 +1,9 @@
 #include "cluster/command/raft_rescue.h"
 
+#include "cluster/command/raft_backup.h"
 #include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/retry_note.h"
-#include "cluster/lab/host/state_copy.h"
 #include "cluster/lab/lifecycle/rebuild.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/question.h"
@@ -15,28 +14,18 @@
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/base/wiped.h"
-#include "node/runtime/os/whole_file.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <libgen.h>
-#include <strings.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
-#define COUNTS_LEN   64
-#define COPY_MIB     64 /* enough for the copy of one log */
-#define SNAPSHOT_MIB 2
-
-/* One of the three commands. */
+/* One of the two commands. */
 struct rescue {
     const struct options *o;
     const struct cluster *c;
     struct rebuild rebuild;
     struct stored_logs *logs;      /* of all nodes; NULL until they are read */
-    struct backup content;         /* what is saved, or what the new era begins with */
+    struct backup content;         /* what the new era begins with */
     struct backup newest;          /* of the most up-to-date log; empty if there is none */
-    char before[WORKDIR_PATH_MAX]; /* the backup that undoes a restore; may be empty */
+    char before[WORKDIR_PATH_MAX]; /* where `newest` is saved; may be empty */
     struct proc_id survivor;
     bool from_aside;   /* the survivor's best log is an old one that was set aside */
     bool from_stray;   /* that log is not known to be from this cluster's history */
@@ -52,6 +41,7 @@ static const char *undo_of(const struct rescue *r, char ret[ADVICE_MAX])
 
     snprintf(ret, ADVICE_MAX, "rehome raft restore");
     (void)advice_add(ret, ADVICE_MAX, r->before);
+    text_add(ret, ADVICE_MAX, " --yes");
     return ret;
 }
 
@@ -87,22 +77,6 @@ static const char *name_of(const struct rescue *r, struct proc_id id)
     return topology_name(&r->c->topology, id);
 }
 
-static const char *counts(const struct backup *b, char ret[COUNTS_LEN])
-{
-    snprintf(ret, COUNTS_LEN, "%u %s and %u %s", b->forwards_n,
-             plural_of(b->forwards_n, "forward", "forwards"), b->settings_n,
-             plural_of(b->settings_n, "setting", "settings"));
-    return ret;
-}
-
-static json_t *content_json(const struct rescue *r, struct registry_era at)
-{
-    return json_pack("{s:i, s:s, s:I, s:I, s:I, s:i, s:i}", "schema", 1, "cluster", r->c->name,
-                     "index", (json_int_t)at.index, "term", (json_int_t)at.term, "epoch",
-                     (json_int_t)at.epoch, "forwards", (int)r->content.forwards_n, "settings",
-                     (int)r->content.settings_n);
-}
-
 /* If every node that answers has lost its disk, the user may go on from what one of them has. */
 static uint64_t accepted_logs(const struct rescue *r)
 {
@@ -121,109 +95,55 @@ static int read_logs(struct rescue *r)
         stored_logs_free(&r->logs);
     }
 
-    TRY(stored_logs_read_some(r->c, design_nodes(&r->c->topology), accepted_logs(r), &r->logs));
+    TRY(rebuild_read_logs(&r->rebuild, design_nodes(&r->c->topology), accepted_logs(r), &r->logs));
     if (r->logs->newest.snapshot == NULL) {
         return OUTCOME_DONE;
     }
-    return stored_backup_extract(r->c, &r->logs->newest, &r->newest);
-}
 
-/* -- backup. -- */
-
-/* `*ret_complete`: the content has every entry that was committed before the command began. */
-static int take(struct rescue *r, bool *ret_complete)
-{
-    const struct cluster_status *s = &r->rebuild.status;
-    const bool has_leader = proc_id_some(s->leader) && s->procs[s->leader.v - 1].node.lease &&
-                            !stored_logs_warn_of_old_era(r->c, s);
-
-    /* On a full disk the leader could not store a snapshot. */
-    if (has_leader && (backend_of(r->c)->away || !workdir_lacks_room(r->c->folder, SNAPSHOT_MIB))) {
-        *ret_complete = true;
-        return rebuild_extract_live(&r->rebuild, s->leader, &r->content);
-    }
-
-    TRY(read_logs(r));
-    if (r->logs->newest.snapshot == NULL) {
-        TRY(stored_logs_refuse(r->logs, &r->c->topology, UINT64_MAX));
-        return outcome_error(OUTCOME_DATA, "rehome raft restore FILE",
-                             "no node of '%s' has a log that can be read", r->c->name);
-    }
-    *ret_complete = members_majority(r->logs->newest.members, r->logs->read);
-    r->content = r->newest;
+    TRY(stored_backup_extract(r->c, &r->logs->newest, &r->newest));
+    r->newest.incomplete = !stored_logs_hold_all(r->logs);
     return OUTCOME_DONE;
 }
 
-static bool can_copy_beside(const char *path)
+/* Where nobody can be asked, the answer is not yes. */
+static int need_yes(const struct rescue *r, const char *question)
 {
-    struct stat st;
-    if (lstat(path, &st) == 0) {
-        return S_ISREG(st.st_mode);
+    if (r->agreed) {
+        return OUTCOME_DONE;
+    }
+    if (question_possible()) {
+        if (!question_confirm(question)) {
+            return outcome_error(OUTCOME_NO, NULL, "nothing was changed");
+        }
+        return OUTCOME_DONE;
     }
 
-    char folder[WORKDIR_PATH_MAX];
-    snprintf(folder, sizeof folder, "%s", path);
-    return access(dirname(folder), W_OK) == 0;
+    const char *argument = r->o->args[1];
+    const bool like_option = argument[0] == '-';
+    char next[ADVICE_MAX];
+    snprintf(next, sizeof next, "rehome raft %s%s", r->o->args[0], like_option ? " --yes --" : "");
+    (void)advice_add(next, sizeof next, argument);
+    text_add(next, sizeof next, "%s", like_option ? "" : " --yes");
+    return outcome_error(OUTCOME_USAGE, next,
+                         "%s replaces the registry, so it needs a yes, and there is no terminal to "
+                         "ask on. Nothing was changed",
+                         r->o->args[0]);
 }
 
-static int backup(struct rescue *r)
+/* Call before the commit, so that a command that is killed has named the file. */
+static void tell_saved(const struct rescue *r)
 {
-    const char *path = r->o->args[1];
-    bool complete = false;
-    if (workdir_lacks_room(r->c->folder, COPY_MIB) && can_copy_beside(path)) {
-        state_copy_beside(path);
+    if (r->before[0] != '\0' && !r->o->quiet) {
+        outcome_progress("The newest registry that could be read is saved in %s", r->before);
     }
-
-    TRY(take(r, &complete));
-    TRY(stored_backup_save(&r->content, path));
-    if (!complete) {
-        outcome_progress(
-            "the logs of a majority cannot be read, so the last changes may be missing");
-    }
-
-    if (r->o->json) {
-        json_t *root = content_json(r, r->content.reached);
-        json_object_set_new(root, "file", json_text_of(path));
-        json_object_set_new(root, "complete", json_boolean(complete));
-        table_json(root);
-    } else if (!r->o->quiet) {
-        char text[COUNTS_LEN];
-        outcome_done(NULL, "%s holds the registry at entry %" PRIu64 ": %s.", path,
-                     r->content.reached.index, counts(&r->content, text));
-    }
-    return OUTCOME_DONE;
 }
 
-int raft_rescue_backup(const struct options *o, const struct view *s)
+static void add_before(const struct rescue *r, json_t *root)
 {
-    return run(o, s, memory_new(1, sizeof(struct rescue)), backup);
+    json_object_set_new(root, "before", json_text_of(r->before[0] != '\0' ? r->before : NULL));
 }
 
 /* -- restore. -- */
-
-static int load(const char *path, struct backup *ret)
-{
-    struct stat st;
-    if (stat(path, &st) == 0 && (!S_ISREG(st.st_mode) || st.st_size > BACKUP_BYTES_MAX)) {
-        return outcome_error(OUTCOME_DATA, NULL, "%s is not a backup of rehome: it is %s", path,
-                             S_ISREG(st.st_mode) ? "too large" : "not a plain file");
-    }
-
-    char *text = NULL;
-    size_t length = 0;
-    if (whole_file_read(path, &text, &length) != ERR_OK) {
-        return outcome_error(OUTCOME_IO, NULL, "cannot read %s: %s", path, strerror(errno));
-    }
-
-    char why[BACKUP_WHY_LEN];
-    const bool good = backup_parse(text, length, why, ret);
-    free(text);
-    if (!good) {
-        return outcome_error(OUTCOME_DATA, "restore another backup", "%s %s. Nothing was changed",
-                             path, why);
-    }
-    return OUTCOME_DONE;
-}
 
 /* The members stay. A single voter takes a new era only while it has a log (raft_era.h). */
 static struct members members_to_keep(const struct rescue *r)
@@ -245,17 +165,18 @@ static void tell_restored(const struct rescue *r, uint32_t dropped)
     }
 
     if (r->o->json) {
-        json_t *root = content_json(r, r->rebuild.era);
+        json_t *root = raft_backup_json(&r->content, r->rebuild.era);
         json_object_set_new(root, "taken", json_string(r->content.taken));
         json_object_set_new(root, "left_out", json_integer(dropped));
-        json_object_set_new(root, "before", json_text_of(r->before[0] != '\0' ? r->before : NULL));
+        json_object_set_new(root, "complete", json_boolean(!r->content.incomplete));
+        add_before(r, root);
         table_json(root);
     } else if (!r->o->quiet) {
-        char text[COUNTS_LEN];
+        char text[BACKUP_COUNTS_LEN];
         char undo[ADVICE_MAX];
         outcome_done(undo_of(r, undo),
                      "The registry is that of %s: %s. Every device must register again.",
-                     r->content.taken, counts(&r->content, text));
+                     r->content.taken, backup_counts(&r->content, text));
         if (!is_running(r)) {
             outcome_advice("next:", "rehome up");
         }
@@ -289,7 +210,7 @@ static int save_before(struct rescue *r)
         return OUTCOME_DONE;
     }
 
-    if (!stored_logs_complete(r->logs, &r->c->topology)) {
+    if (r->newest.incomplete) {
         outcome_progress(
             "the logs of a majority cannot be read, so the undo may lack the last changes");
     }
@@ -297,10 +218,37 @@ static int save_before(struct rescue *r)
     return retry_note_write(r->c, RETRY_NOTE_RESTORE, key, r->before);
 }
 
+/* The nodes that are left must be able to elect a leader of the new era. */
+static int refuse_stalled_majority(const struct rescue *r)
+{
+    const struct members members = r->rebuild.status.members;
+    if (members_majority(members, ~r->rebuild.stalled)) {
+        return OUTCOME_DONE;
+    }
+    return rebuild_refuse_stalled(&r->rebuild, UINT64_MAX);
+}
+
+static int ask_to_restore(const struct rescue *r)
+{
+    const char *path = r->o->args[1];
+    if (r->content.incomplete) {
+        outcome_progress("%s is marked as incomplete: it may lack writes that were acknowledged "
+                         "before it was taken.",
+                         path);
+    }
+    if (!r->agreed) {
+        char text[BACKUP_COUNTS_LEN];
+        outcome_progress("%s holds the registry of %s: %s. They replace all forwards and settings "
+                         "of '%s', and every device must register again.",
+                         path, r->content.taken, backup_counts(&r->content, text), r->c->name);
+    }
+    return need_yes(r, "Restore? (yes or no)");
+}
+
 static int restore(struct rescue *r)
 {
     const char *path = r->o->args[1];
-    TRY(load(path, &r->content));
+    TRY(stored_backup_load(path, &r->content));
     if (strcmp(r->content.cluster, r->c->name) != 0) {
         return outcome_error(
             OUTCOME_DATA, "restore a backup of this cluster, or choose the other with --cluster",
@@ -308,8 +256,13 @@ static int restore(struct rescue *r)
             r->content.cluster, r->c->name);
     }
 
+    TRY(refuse_stalled_majority(r));
     TRY(disk_plan_check_now(r->c, design_nodes(&r->c->topology)));
+    TRY(ask_to_restore(r));
 
+    /* The question may have waited for long. */
+    rebuild_survey(&r->rebuild);
+    TRY(refuse_stalled_majority(r));
     const uint64_t answered = r->rebuild.answering;
     TRY(rebuild_stop(&r->rebuild));
     TRY(read_logs(r));
@@ -317,9 +270,11 @@ static int restore(struct rescue *r)
     const uint32_t dropped = rebuild_fit(r->c, &r->content);
     TRY(refuse_unsaved(r));
     TRY(save_before(r));
+    tell_saved(r);
 
     const struct members members = members_to_keep(r);
     TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
+    stored_backup_note_restored(r->c, &r->content);
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters | members.standbys,
                       !r->o->no_wait));
 
@@ -329,9 +284,11 @@ static int restore(struct rescue *r)
     return OUTCOME_DONE;
 }
 
-int raft_rescue_restore(const struct options *o, const struct view *s)
+int raft_rescue_restore(const struct options *o, const struct view *s, bool agreed)
 {
-    return run(o, s, memory_new(1, sizeof(struct rescue)), restore);
+    struct rescue *r = memory_new(1, sizeof *r);
+    r->agreed = agreed;
+    return run(o, s, r, restore);
 }
 
 /* -- recover. -- */
@@ -340,6 +297,11 @@ static int refuse_majority(const struct rescue *r)
 {
     const struct members members = r->rebuild.status.members;
     char names[MEMBERS_NAMES_LEN];
+
+    /* Those nodes cannot be stopped, and would go on as a second cluster. */
+    if (members_majority(members, r->rebuild.stalled)) {
+        return rebuild_refuse_stalled(&r->rebuild, UINT64_MAX);
+    }
     if (!is_running(r) ||
         !members_majority(members, r->rebuild.answering & ~disk_loss_nodes(r->c))) {
         return OUTCOME_DONE;
@@ -405,8 +367,9 @@ static int take_survivor(struct rescue *r, const struct stored_logs *own)
 static int read_survivor(struct rescue *r)
 {
     struct stored_logs *own = NULL;
+    TRY(rebuild_refuse_stalled(&r->rebuild, proc_set_of(r->survivor)));
     TRY(read_logs(r));
-    TRY(stored_logs_read_some(r->c, proc_set_of(r->survivor), accepted_logs(r), &own));
+    TRY(rebuild_read_logs(&r->rebuild, proc_set_of(r->survivor), accepted_logs(r), &own));
 
     const int code = take_survivor(r, own);
     stored_logs_free(&own);
@@ -438,9 +401,10 @@ static void tell_loss(const struct rescue *r)
 {
     const char *name = name_of(r, r->survivor);
     const uint32_t differences = backup_differences(&r->content, &r->newest);
-    char text[COUNTS_LEN];
+    char text[BACKUP_COUNTS_LEN];
     outcome_progress("%s has the registry up to entry %" PRIu64 " of term %" PRIu64 ": %s.", name,
-                     r->content.reached.index, r->content.reached.term, counts(&r->content, text));
+                     r->content.reached.index, r->content.reached.term,
+                     backup_counts(&r->content, text));
     if (r->from_aside) {
         outcome_progress("  That is the log of its old copy, from " WIPED_OLD_LOG ".");
     } else if (r->from_nothing) {
@@ -470,35 +434,12 @@ static void tell_loss(const struct rescue *r)
                      name);
 }
 
-static const char *take_answer(void *context, const char *answer)
+static int ask_to_recover(const struct rescue *r)
 {
-    struct rescue *r = context;
-    r->agreed = strcasecmp(answer, "yes") == 0 || strcasecmp(answer, "y") == 0;
-    if (r->agreed || answer[0] == '\0' || strcasecmp(answer, "no") == 0 ||
-        strcasecmp(answer, "n") == 0) {
-        return NULL;
-    }
-    return "answer yes or no";
-}
-
-static int ask(struct rescue *r)
-{
-    const bool asks = !r->agreed && question_possible();
-    if (asks || !r->o->quiet) {
+    if (!r->agreed || !r->o->quiet) {
         tell_loss(r);
     }
-    if (!asks) {
-        return OUTCOME_DONE;
-    }
-
-    TRY(question_ask(&(struct question){.text = "This cannot be undone. Recover? (yes or no)",
-                                        .usual = "no",
-                                        .take = take_answer,
-                                        .context = r}));
-    if (!r->agreed) {
-        return outcome_error(OUTCOME_NO, NULL, "nothing was changed");
-    }
-    return OUTCOME_DONE;
+    return need_yes(r, "Recover? (yes or no)");
 }
 
 /* The commands that bring back the other members. Those that answered come first, because the rest
@@ -534,16 +475,21 @@ static void tell_recovered(const struct rescue *r, uint64_t answered)
         json_array_append_new(standbys, json_string(name_of(r, id)));
     }
 
-    json_t *root = content_json(r, r->rebuild.era);
+    json_t *root = raft_backup_json(&r->content, r->rebuild.era);
     json_object_set_new(root, "node", json_string(name_of(r, r->survivor)));
     json_object_set_new(root, "kept_to_index", json_integer((json_int_t)r->content.reached.index));
     json_object_set_new(root, "standbys", standbys);
+    add_before(r, root);
     if (r->o->json) {
         table_json(root);
         return;
     }
 
     json_decref(root);
+    if (!r->o->quiet && backup_differences(&r->content, &r->newest) > 0) {
+        char restore_newest[ADVICE_MAX];
+        outcome_advice("to take the newest registry after all:", undo_of(r, restore_newest));
+    }
     if (!r->o->quiet) {
         outcome_done(NULL,
                      "%s is the only voter, from entry %" PRIu64
@@ -569,7 +515,7 @@ static int recover(struct rescue *r)
         members_majority(r->logs->newest.members, r->logs->read | r->logs->unreadable)) {
         return stored_logs_refuse(r->logs, &r->c->topology, r->logs->unreadable);
     }
-    TRY(ask(r));
+    TRY(ask_to_recover(r));
 
     /* The question may have waited for long. */
     rebuild_survey(&r->rebuild);
@@ -577,9 +523,12 @@ static int recover(struct rescue *r)
     const uint64_t answered = r->rebuild.answering;
     TRY(rebuild_stop(&r->rebuild));
     TRY(read_survivor(r));
+    TRY(stored_backup_save_before(r->c, &r->newest, r->before));
+    tell_saved(r);
 
     const struct members members = members_recovered(r->logs->newest.members, r->survivor);
     TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
+    stored_backup_note_recovered(r->c, r->content.reached.index, r->rebuild.era.index);
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters, !r->o->no_wait));
     tell_recovered(r, answered);
     return OUTCOME_DONE;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 bool question_possible(void)
@@ -48,4 +49,23 @@ int question_ask(const struct question *q)
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "no answer, so no file was written");
     }
     return OUTCOME_DONE;
+}
+
+static const char *take_yes_or_no(void *context, const char *answer)
+{
+    bool *yes = context;
+    *yes = strcasecmp(answer, "yes") == 0 || strcasecmp(answer, "y") == 0;
+    if (*yes || answer[0] == '\0' || strcasecmp(answer, "no") == 0 ||
+        strcasecmp(answer, "n") == 0) {
+        return NULL;
+    }
+    return "answer yes or no";
+}
+
+bool question_confirm(const char *text)
+{
+    bool yes = false;
+    const struct question q = {
+        .text = text, .usual = "no", .take = take_yes_or_no, .context = &yes, .optional = true};
+    return question_ask(&q) == OUTCOME_DONE && yes;
 }

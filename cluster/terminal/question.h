@@ -18,5 +18,7 @@ bool question_possible(void);
 /* Ask until an answer is valid. If the input ends first, prints that no file was written, and
  * returns OUTCOME_INTERRUPTED. */
 int question_ask(const struct question *q);
+/* Ask for a yes. An empty answer, or the end of the input, is a no. */
+bool question_confirm(const char *text);
 
 #endif

@@ -62,7 +62,7 @@ leave() {
     for ((free = 0; free < 1000; free += 4)); do
         leave "$free"
         registry '.forwards == {"1007": "1008"}'
-        run rehome raft restore old.backup
+        run rehome raft restore old.backup --yes
         [ "$status" != 0 ] || break
         [[ "$status $output" == 74*"next:  make room"* ]]
         [ "$(sums)" = "$before" ]
@@ -78,7 +78,7 @@ leave() {
     # A running cluster can still be saved, and is not stopped in vain.
     leave 0
     registry '.forwards == {"1007": "1008"}'
-    run -74 rehome raft restore old.backup
+    run -74 rehome raft restore old.backup --yes
     [[ "$output" == *"Nothing was changed"* ]]
 }
 
@@ -103,7 +103,7 @@ leave() {
     down
     before=$(sums)
 
-    for words in "raft backup new.backup" "raft restore old.backup" "raft recover pub" "up --topology small --phones 50"; do
+    for words in "raft backup new.backup" "raft restore old.backup --yes" "raft recover pub" "up --topology small --phones 50"; do
         # shellcheck disable=SC2086
         run -74 strace -o /dev/null "-P$cluster"/proc/{pub,sub1,sub2}/raft/stamp -e inject=openat:error=EIO "$REHOME" $words
         [[ "$output" == *"may be sound"*"Input/output error"*"make it readable"* ]]

@@ -170,7 +170,7 @@ copy_all_with_a_forward() {
     rehome down --no-report --quiet
 
     put_back "${ALL[@]}"
-    rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
+    rehome raft restore "$BATS_TEST_TMPDIR/backup" --yes --quiet
     up --quiet
     forwards_to 1042
 }
@@ -264,8 +264,8 @@ start_old_sub2_alone() {
 @test "a backup and a recovery use the log that was set aside" {
     start_old_sub2_alone
     rm -r "$procs"/{pub,sub1}
-    rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
-    jq_true '.forwards["1040"] == "1041"' <"$BATS_TEST_TMPDIR/backup"
+    run -69 rehome raft backup "$BATS_TEST_TMPDIR/backup" --quiet
+    jq_true '.complete == false and .forwards["1040"] == "1041"' <"$BATS_TEST_TMPDIR/backup"
 
     run -0 rehome raft recover sub2 --yes
     [[ "$output" == *"1 forward"*"raft.old-copy"* ]]

@@ -39,7 +39,7 @@ trail_and_lose() {
 recovers_and_takes_back() {
     trail_and_lose
     rm -r "$cluster/proc/pub/raft"
-    run -0 --separate-stderr "$REHOME" raft recover sub2 --json
+    run -0 --separate-stderr "$REHOME" raft recover sub2 --yes --json
     jq_true '.node == "sub2" and .standbys == ["pub", "sub1"] and .forwards == 1' <<<"$output"
     # shellcheck disable=SC2154 # set by run
     [[ "$stderr" == *"its log is gone"*"What may be lost"*"1 of them is different"* ]]
@@ -78,7 +78,7 @@ recovers_and_takes_back() {
         deploy/topologies/small.yaml >"$file.yaml"
     "$REHOME" up --topology "$file.yaml" --quiet
     lose pub sub1 sub3
-    run -0 "$REHOME" raft recover sub2
+    run -0 "$REHOME" raft recover sub2 --yes
     [ "$(grep -oE '(start|promote) [a-z]+[0-9]?' <<<"${lines[-1]}" | xargs)" = \
         "promote sub4 promote sub5 start pub promote pub start sub1 promote sub1 start sub3" ]
 
@@ -123,7 +123,7 @@ recovers_and_takes_back() {
     run -65 "$REHOME" raft recover sub1
     [[ "$output" == *"sub1 is no survivor: its log is gone"*"raft recover pub"* ]]
 
-    "$REHOME" raft recover pub --quiet
+    "$REHOME" raft recover pub --yes --quiet
     "$REHOME" up --topology small --quiet
     "$REHOME" raft promote sub1 --quiet
     "$REHOME" raft promote sub2 --quiet
@@ -147,7 +147,7 @@ recovers_and_takes_back() {
 @test "old members that return without the carried state are noticed, and get the new state from the leader for good" {
     "$REHOME" up --topology small --quiet
     trail_and_lose
-    "$REHOME" raft recover sub2 --quiet
+    "$REHOME" raft recover sub2 --yes --quiet
     "$REHOME" forward 1009 1010 --quiet
 
     # As on machines that were out of reach, and that start by themselves while the survivor is not heard.
@@ -199,14 +199,14 @@ recovers_and_takes_back() {
     "$REHOME" forward 1005 off --quiet
     "$REHOME" forward 1007 1008 --quiet
 
-    run -0 --separate-stderr "$REHOME" raft restore "$file" --json
+    run -0 --separate-stderr "$REHOME" raft restore "$file" --yes --json
     before=$(jq -r .before <<<"$output")
     healthy
     [ "$(forwards)" = '{"1005":"1006"}' ]
     jq_true '.settings == {"note.day": "monday"}' <"$BATS_TEST_TMPDIR/now.backup"
     eventually 10 epochs_above 200000
 
-    "$REHOME" raft restore "$before" --quiet
+    "$REHOME" raft restore "$before" --yes --quiet
     healthy
     [ "$(forwards)" = '{"1007":"1008"}' ]
     eventually 10 epochs_above 400000
@@ -228,7 +228,7 @@ recovers_and_takes_back() {
     lose pub sub1 sub2
     rm -r "$cluster"/proc/{pub,sub1,sub2}/raft
     run -65 "$REHOME" raft backup "$file"
-    "$REHOME" raft restore "$file" --json | jq_true '.forwards == 1 and .left_out == 1'
+    "$REHOME" raft restore "$file" --yes --json | jq_true '.forwards == 1 and .left_out == 1'
     healthy
     [ "$(forwards)" = '{"1005":"1006"}' ]
     passes
@@ -266,6 +266,36 @@ recovers_and_takes_back() {
     [ ! -e "$cluster/carried" ]
 }
 
+@test "recover and restore change nothing without a yes, and first save the newest registry" {
+    rehome() { "$REHOME" "$@"; }
+    type_in() { eval "$(sed -n "s/.*$1 *//p" <<<"$output")"; }
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    trail_and_lose
+
+    run -64 "$REHOME" raft recover sub2 <<<yes
+    [[ "$output" == *"What may be lost"*"Nothing was changed"*"next:  rehome raft recover sub2 --yes" ]]
+    run -64 script -qec "bash -o pipefail -c \"'$REHOME' raft recover sub2 2>&1 | cat\"" /dev/null <<<yes
+    run -1 script -qec "bash -o pipefail -c \"'$REHOME' raft recover sub2 | cat\"" /dev/null <<<no
+    [ ! -e "$cluster/carried" ]
+
+    run -0 "$REHOME" raft recover sub2 --yes
+    saved=$(sed -n 's/.* is saved in //p' <<<"$output")
+    jq_true '.complete and .forwards == {"1005": "1006", "1007": "1008"}' "$saved"
+    [[ "$output" == *"after all: rehome raft restore $saved --yes"* ]]
+    [ "$(forwards)" = '{"1005":"1006"}' ]
+
+    pids=$("$REHOME" status --json | jq -c '[.nodes[].pid]')
+    run -1 script -qec "'$REHOME' raft restore '$saved'" /dev/null <<<''
+    [[ "$output" == *"2 forwards"*"Restore?"*"nothing was changed"* ]]
+    run -64 "$REHOME" raft restore "$saved" </dev/null
+    [ "$("$REHOME" status --json | jq -c '[.nodes[].pid]')" = "$pids" ]
+    type_in next:
+    [ "$(forwards)" = '{"1005":"1006","1007":"1008"}' ]
+
+    run -0 script -qec "'$REHOME' raft restore '$saved'" /dev/null <<<yes
+    [[ "$output" == *"is saved in"*"undo:"*"--yes"* ]]
+}
+
 # killed_when CONDITION COMMAND...: run rehome, and kill it as soon as the shell condition holds.
 killed_when() {
     "$REHOME" "${@:2}" --quiet 3>&- &
@@ -280,17 +310,17 @@ killed_when() {
     "$REHOME" raft backup "$file" --quiet
     lose pub sub1
 
-    killed_when "grep -q process_stop '$cluster/proc/sub2/events.jsonl'" raft recover sub2
-    killed_when "[ -e '$cluster/carried' ]" raft recover sub2
-    "$REHOME" raft recover sub2 --quiet || [ $? = 1 ] # it may have started the survivor already
+    killed_when "grep -q process_stop '$cluster/proc/sub2/events.jsonl'" raft recover sub2 --yes
+    killed_when "[ -e '$cluster/carried' ]" raft recover sub2 --yes
+    "$REHOME" raft recover sub2 --yes --quiet || [ $? = 1 ] # it may have started the survivor already
     "$REHOME" heal --quiet
     healthy
     [ "$(forwards)" = '{"1005":"1006"}' ]
 
     "$REHOME" forward 1007 1008 --quiet
     touch "$BATS_TEST_TMPDIR/began"
-    killed_when "[ '$cluster/carried' -nt '$BATS_TEST_TMPDIR/began' ]" raft restore "$file"
-    "$REHOME" raft restore "$file" --quiet
+    killed_when "[ '$cluster/carried' -nt '$BATS_TEST_TMPDIR/began' ]" raft restore "$file" --yes
+    "$REHOME" raft restore "$file" --yes --quiet
     healthy
     [ "$(forwards)" = '{"1005":"1006"}' ]
     grep -q 1008 "$cluster"/before-*.backup

@@ -262,7 +262,7 @@ follows_edit() { # RELEASE
     "$REHOME" up --topology "$REHOME_HOME/clusters/small/topology.yaml" --quiet
     [[ "$("$REHOME" forward 1005 1008 2>&1)" == *"forward 1005 1007"* ]]
 
-    "$REHOME" raft restore "$REHOME_HOME/registry.backup" --json | jq_true '.forwards == 1 and .settings == 1'
+    "$REHOME" raft restore "$REHOME_HOME/registry.backup" --yes --json | jq_true '.forwards == 1 and .settings == 1'
     [[ "$("$REHOME" forward 1005 1008 --node sub2 2>&1)" == *"forward 1005 1006"* ]]
 }
 

@@ -247,7 +247,7 @@ up_with_a_spare() {
     wipe pub sub1 sub2
     run -69 rehome heal
     [[ "$output" == *"rehome raft restore FILE"* && "$output" != *"raft recover"* ]]
-    rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
+    rehome raft restore "$BATS_TEST_TMPDIR/backup" --yes --quiet
     healthy
     has_the_forward
 

@@ -104,7 +104,10 @@ nothing_is_left() {
     rehome down --no-report --quiet
 
     sed -i -e '/name: pgb/d' -e 's/count: 30/count: 20/' "$TOPOLOGY"
-    rehome "${up[@]}" --quiet
+    run -0 rehome "${up[@]}" --quiet
+    [[ "$output" == *"the folder of pgb is set aside on its machine, as $MACHINES/there/var/lib/rehome/pgb.removed-"* ]]
+    [ -s "$MACHINES"/disk/pgb/var/lib/rehome/pgb.removed-*/outbox.db ]
+    rm -r "$MACHINES"/disk/pgb/var/lib/rehome/pgb.removed-*
     [[ "$(rehome forward 1040 1043 2>&1)" == *"forward 1040 1042"* ]]
     rehome down --destroy --json | jq_true '.verdict != "fail"'
     nothing_is_left
@@ -495,7 +498,7 @@ try_connect() {
     rehome events --kind process_start # fetch the events now: those not yet fetched are lost with the power
     machine_off pub
 
-    rehome raft recover sub2 --json | jq_true '.forwards == 1 and .standbys == ["pub", "sub1"]'
+    rehome raft recover sub2 --yes --json | jq_true '.forwards == 1 and .standbys == ["pub", "sub1"]'
     rehome wait 'devices.registered == 64' --quiet
     machine_back pub
     rehome start pub --quiet
@@ -506,7 +509,7 @@ try_connect() {
 
     rehome raft backup "$BATS_TEST_TMPDIR/backup" --json | jq_true '.complete and .forwards == 1'
     rehome forward 1007 1008 --quiet
-    rehome raft restore "$BATS_TEST_TMPDIR/backup" --quiet
+    rehome raft restore "$BATS_TEST_TMPDIR/backup" --yes --quiet
     rehome wait 'healthy == true' --quiet
     rehome raft backup "$BATS_TEST_TMPDIR/backup" --json | jq_true '.forwards == 1 and .index > 4000000'
     rehome down --json | jq_true '.verdict != "fail"'

@@ -103,11 +103,15 @@ static int copy_here(const struct cluster *c, struct proc_id id, const char *con
     for (const FTSENT *e = NULL; code == OUTCOME_DONE && (e = fts_read(walk)) != NULL;) {
         const bool failed =
             e->fts_info == FTS_DNR || e->fts_info == FTS_NS || e->fts_info == FTS_ERR;
-        if (failed && e->fts_errno != ENOENT) {
+
+        /* A file that is listed and then gone was renamed by a process that runs. The copy would
+         * lack it under both names. */
+        const bool deep = e->fts_level > FTS_ROOTLEVEL;
+        const char *name = deep ? e->fts_path + strlen(state) + 1 : "";
+        if (failed && (e->fts_errno != ENOENT || (deep && matches(patterns, name)))) {
             code = cannot_read(e->fts_path, e->fts_errno);
-        } else if (e->fts_info == FTS_F && e->fts_level > FTS_ROOTLEVEL) {
-            const char *name = e->fts_path + strlen(state) + 1;
-            code = matches(patterns, name) ? copy_file(c, e->fts_path, name) : OUTCOME_DONE;
+        } else if (e->fts_info == FTS_F && deep && matches(patterns, name)) {
+            code = copy_file(c, e->fts_path, name);
         }
     }
 

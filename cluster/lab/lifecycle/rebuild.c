@@ -23,14 +23,31 @@
 
 #define SURVEY_MS   1000
 #define WAIT_MS     20000
+#define SNAPSHOT_MS 2000 /* for each step; the logs can be read instead */
 #define POLL_MS     20
 #define COPIES      5  /* a snapshot may be replaced while it is copied */
 #define ROOM_MIB    8  /* for the copy of a log, the new state and the list of faults */
 #define STARTS_LEAP 16 /* a node may have started this often in entries that are lost */
 
+#define NO_LEADER "the registry is replaced, but no node leads yet"
+
 static uint64_t nodes_of(const struct rebuild *r)
 {
     return design_nodes(&r->cluster->topology);
+}
+
+static uint64_t find_stalled(const struct rebuild *r)
+{
+    struct faults all;
+    uint64_t stalled = 0;
+    (void)faults_read(r->cluster, &all);
+    for (uint32_t i = 0; i < all.n; i++) {
+        const struct fault *f = &all.at[i];
+        stalled |= f->kind == FAULT_DISK_STALL ? faults_affected(&r->cluster->topology, f) : 0;
+    }
+
+    faults_free(&all);
+    return stalled & nodes_of(r);
 }
 
 void rebuild_survey(struct rebuild *r)
@@ -39,6 +56,7 @@ void rebuild_survey(struct rebuild *r)
         return;
     }
 
+    r->stalled = find_stalled(r);
     status_poll_run(r->client, r->cluster, SURVEY_MS * slowdown_of(&r->cluster->topology),
                     &r->status);
     r->answering = 0;
@@ -61,14 +79,8 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
         return stored_commit_resume(c);
     }
 
-    /* A node that is taken for dead would not be stopped, and would go on in the old era. */
-    PROC_SET_EACH (id, nodes_of(ret)) {
-        TRY(proc_check_pid_file(c, topology_name(&c->topology, id)));
-    }
-
     TRY(operator_open(c, &ret->client));
     break_settle(c);
-    TRY(faults_check_readable(c, nodes_of(ret)));
     rebuild_survey(ret);
     return OUTCOME_DONE;
 }
@@ -101,31 +113,59 @@ void rebuild_close(struct rebuild *r)
     }
 }
 
-/* Survey until `holds` is true. */
-static int wait_until(struct rebuild *r,
-                      bool (*holds)(const struct rebuild *, struct proc_id, uint64_t),
-                      struct proc_id node, uint64_t index, const char *otherwise)
+/* Survey until `holds` is true. false: the time is over, or the command was interrupted. */
+static bool wait_until(struct rebuild *r, bool (*holds)(const struct rebuild *, uint64_t, uint64_t),
+                       uint64_t nodes, uint64_t index, uint32_t within_ms)
 {
     const int64_t until_us =
-        tick_now_us() + (int64_t)WAIT_MS * 1000 * slowdown_of(&r->cluster->topology);
-    for (rebuild_survey(r); !holds(r, node, index); rebuild_survey(r)) {
-        if (tick_interrupted()) {
-            return outcome_error(OUTCOME_INTERRUPTED, "rehome raft", "interrupted: %s", otherwise);
-        }
-        if (tick_now_us() > until_us) {
-            return outcome_error(OUTCOME_TIMEOUT, "rehome raft      rehome faults", "%s",
-                                 otherwise);
+        tick_now_us() + (int64_t)within_ms * 1000 * slowdown_of(&r->cluster->topology);
+    for (rebuild_survey(r); !holds(r, nodes, index); rebuild_survey(r)) {
+        if (tick_interrupted() || tick_now_us() > until_us) {
+            return false;
         }
         tick_sleep_ms(POLL_MS);
     }
-    return OUTCOME_DONE;
+    return true;
 }
 
 /* -- Taking the registry out. -- */
 
-static bool has_snapshot(const struct rebuild *r, struct proc_id node, uint64_t index)
+/* If a majority is still in the leader's term, no other leader can have acknowledged a write. */
+static bool has_confirmed_leader(const struct rebuild *r)
 {
-    return r->status.procs[node.v - 1].node.snapshot >= index;
+    const struct cluster_status *s = &r->status;
+    if (!proc_id_some(s->leader) || stored_logs_warn_of_old_era(r->cluster, s)) {
+        return false;
+    }
+
+    const struct msg_op_node_status *leader = &s->procs[s->leader.v - 1].node;
+    uint64_t in_term = 0;
+    PROC_SET_EACH (id, r->answering) {
+        const struct msg_op_node_status *n = &s->procs[id.v - 1].node;
+        in_term |= n->term == leader->term && !n->abstains ? proc_set_of(id) : 0;
+    }
+    return members_majority(s->members, in_term);
+}
+
+static uint64_t having_applied(const struct rebuild *r, uint64_t nodes, uint64_t index)
+{
+    uint64_t having = 0;
+    PROC_SET_EACH (id, nodes & r->answering) {
+        having |= r->status.procs[id.v - 1].node.applied >= index ? proc_set_of(id) : 0;
+    }
+    return having;
+}
+
+static bool one_has_applied(const struct rebuild *r, uint64_t nodes, uint64_t index)
+{
+    return having_applied(r, nodes, index) != 0;
+}
+
+/* A node exits if it cannot write its snapshot. */
+static bool has_snapshot_or_is_gone(const struct rebuild *r, uint64_t node, uint64_t index)
+{
+    return (r->answering & node) == 0 ||
+           r->status.procs[proc_set_first(node).v - 1].node.snapshot >= index;
 }
 
 static int copy_snapshot(const struct cluster *c, struct proc_id node, uint64_t index,
@@ -150,29 +190,67 @@ static int copy_snapshot(const struct cluster *c, struct proc_id node, uint64_t 
     return code;
 }
 
-int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *ret)
+static bool take_snapshot(struct rebuild *r, struct proc_id node, uint64_t index,
+                          struct backup *ret)
 {
     static const struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_SNAPSHOT};
-    struct msg_op_done done = {0};
-    TRY(operator_order(r->client, node, &order, WAIT_MS, &done));
-    TRY(wait_until(r, has_snapshot, node, done.value, "the snapshot is not stored yet"));
-
-    char why[STORED_LOGS_WHY_LEN] = "";
-    int code = OUTCOME_IO;
-    outcome_capture(why, sizeof why);
-    for (uint32_t i = 0; i < COPIES && code != OUTCOME_DONE; i++) {
-        code = copy_snapshot(r->cluster, node, done.value, ret);
+    if (operator_order(r->client, node, &order, SNAPSHOT_MS, NULL) != OUTCOME_DONE ||
+        !wait_until(r, has_snapshot_or_is_gone, proc_set_of(node), index, SNAPSHOT_MS)) {
+        return false;
     }
-    outcome_capture(NULL, 0);
-    state_copy_remove(r->cluster);
 
-    if (code != OUTCOME_DONE) {
-        return outcome_error(code == OUTCOME_EXISTS ? OUTCOME_IO : (enum outcome)code,
-                             code == OUTCOME_EXISTS ? OUTCOME_MAKE_ROOM : "the same command again",
-                             "cannot copy the snapshot of %s: %s",
-                             topology_name(&r->cluster->topology, node), why);
+    int code = OUTCOME_IO;
+    for (uint32_t i = 0; i < COPIES && code != OUTCOME_DONE; i++) {
+        code = copy_snapshot(r->cluster, node, index, ret);
+    }
+    state_copy_remove(r->cluster);
+    return code == OUTCOME_DONE;
+}
+
+bool rebuild_extract_live(struct rebuild *r, struct backup *ret)
+{
+    if (r->client == NULL || !has_confirmed_leader(r)) {
+        return false;
+    }
+
+    /* A new leader has every acknowledged write in its log, but may not know yet that it is
+     * committed. */
+    const struct proc_id leader = r->status.leader;
+    const uint64_t index = r->status.procs[leader.v - 1].node.last;
+    const uint64_t sound = r->answering & ~faults_on_disks(r->cluster);
+    if (sound == 0 || !wait_until(r, one_has_applied, sound, index, SNAPSHOT_MS)) {
+        return false;
+    }
+
+    const uint64_t ready = having_applied(r, sound, index);
+    const struct proc_id node = proc_set_has(ready, leader) ? leader : proc_set_first(ready);
+    char unsaid[1];
+    outcome_capture(unsaid, sizeof unsaid);
+    const bool taken = take_snapshot(r, node, index, ret);
+    outcome_capture(NULL, 0);
+    return taken;
+}
+
+int rebuild_read_logs(const struct rebuild *r, uint64_t nodes, uint64_t accepted,
+                      struct stored_logs **ret)
+{
+    TRY(stored_logs_read_some(r->cluster, nodes & ~r->stalled, accepted, ret));
+    PROC_SET_EACH (id, nodes & r->stalled) {
+        (*ret)->unreached |= proc_set_of(id);
+        snprintf((*ret)->why[id.v], STORED_LOGS_WHY_LEN, "its disk is stalled");
     }
     return OUTCOME_DONE;
+}
+
+int rebuild_refuse_stalled(const struct rebuild *r, uint64_t nodes)
+{
+    char names[MEMBERS_NAMES_LEN];
+    if ((nodes & r->stalled) == 0) {
+        return OUTCOME_DONE;
+    }
+    return outcome_error(OUTCOME_TIMEOUT, "rehome faults      rehome heal",
+                         "this needs a node whose disk is stalled (%s). Nothing was changed",
+                         members_names(&r->cluster->topology, nodes & r->stalled, names));
 }
 
 /* -- The three steps. -- */
@@ -192,7 +270,12 @@ int rebuild_stop(struct rebuild *r)
             c->folder, ROOM_MIB);
     }
 
+    /* A node that is taken for dead would not be stopped, and would go on in the old era. */
     PROC_SET_EACH (id, nodes_of(r)) {
+        TRY(proc_check_pid_file(c, topology_name(&c->topology, id)));
+    }
+
+    PROC_SET_EACH (id, nodes_of(r) & ~r->stalled) {
         ASSERT(id.v <= PROCS_MAX);
         const bool answers = proc_set_has(r->answering, id);
         const bool silent = backend_of(c)->away && machines_is_silent(c, id);
@@ -305,7 +388,7 @@ int rebuild_write(struct rebuild *r, const struct stored_logs *logs, struct memb
     return disk_loss_release(c);
 }
 
-static bool has_leader(const struct rebuild *r, struct proc_id any, uint64_t index)
+static bool has_leader(const struct rebuild *r, uint64_t any, uint64_t index)
 {
     (void)any;
     const struct proc_id leader = r->status.leader;
@@ -319,9 +402,9 @@ int rebuild_start(struct rebuild *r, struct members members, uint64_t nodes, boo
         return OUTCOME_DONE;
     }
 
-    int code = OUTCOME_DONE;
-    uint64_t running = nodes;
-    PROC_SET_EACH (id, nodes) {
+    int code = OUTCOME_UNREACHABLE;
+    uint64_t running = nodes & ~r->stalled;
+    PROC_SET_EACH (id, nodes & ~r->stalled) {
         const int started = break_start(r->client, r->cluster, id, SERVICE_NONE);
         if (started != OUTCOME_DONE) {
             code = started;
@@ -333,9 +416,11 @@ int rebuild_start(struct rebuild *r, struct members members, uint64_t nodes, boo
         return outcome_error((enum outcome)code, "rehome faults      rehome heal",
                              "the registry is replaced, but too few voters have started with it");
     }
-    if (!wait) {
+    if (!wait || wait_until(r, has_leader, 0, r->era.index, WAIT_MS)) {
         return OUTCOME_DONE;
     }
-    return wait_until(r, has_leader, (struct proc_id){0}, r->era.index,
-                      "the registry is replaced, but no node leads yet");
+    if (tick_interrupted()) {
+        return outcome_error(OUTCOME_INTERRUPTED, "rehome raft", "interrupted: " NO_LEADER);
+    }
+    return outcome_error(OUTCOME_TIMEOUT, "rehome raft      rehome faults", NO_LEADER);
 }

@@ -20,6 +20,7 @@ struct rebuild {
     struct operator_client *client; /* NULL: the cluster is down */
     struct cluster_status status;
     uint64_t answering;       /* the nodes that answered the last survey */
+    uint64_t stalled;         /* their disks are stalled on purpose, so they are left alone */
     struct registry_era seen; /* the highest index and term that any survey has shown */
     struct registry_era era;  /* set by rebuild_write */
     uint64_t stopped;         /* the nodes that answered until rebuild_stop */
@@ -33,10 +34,18 @@ MUST_CHECK int rebuild_open(const struct cluster *c, struct rebuild *ret);
 void rebuild_close(struct rebuild *r);
 void rebuild_survey(struct rebuild *r);
 
-/* Fill a backup from a new snapshot of a node that answers; it holds only committed entries. */
-MUST_CHECK int rebuild_extract_live(struct rebuild *r, struct proc_id node, struct backup *ret);
+/* Fill a backup from a new snapshot of a node with a sound disk. It holds every write that was
+ * acknowledged before the last survey, and only committed ones. false: no leader has a majority, or
+ * no node gave a snapshot soon enough. Prints nothing. */
+bool rebuild_extract_live(struct rebuild *r, struct backup *ret);
+/* As stored_logs_read_some. A stalled disk counts as a machine that does not answer. */
+MUST_CHECK int rebuild_read_logs(const struct rebuild *r, uint64_t nodes, uint64_t accepted,
+                                 struct stored_logs **ret);
+/* Refuse if the disk of one of these nodes is stalled. */
+MUST_CHECK int rebuild_refuse_stalled(const struct rebuild *r, uint64_t nodes);
 
-/* A hung node is killed. One whose machine does not answer is left as it is. */
+/* A hung node is killed. One whose machine does not answer, or whose disk is stalled, is left as it
+ * is, and gets the new era from the leader. */
 MUST_CHECK int rebuild_stop(struct rebuild *r);
 /* Take out the forwards and settings that the topology has no place for; returns their number. */
 uint32_t rebuild_fit(const struct cluster *c, struct backup *content);

@@ -2,6 +2,7 @@
 
 #include "node/base/checksum.h"
 #include "node/base/memory.h"
+#include "node/base/plural.h"
 #include "node/base/workload_key.h"
 #include "proto/codec.h"
 
@@ -15,6 +16,7 @@
 #define KIND       "rehome-backup"
 #define SCHEMA     1
 #define SUM_LEN    17
+#define ID_DIGITS  16
 #define NUMBER_MAX (INT64_C(1) << 40) /* of an index, a term or an incarnation */
 
 static void sum_of(const json_t *root, char ret[SUM_LEN])
@@ -43,6 +45,10 @@ char *backup_format(const struct backup *b)
                              "epoch", (json_int_t)b->reached.epoch, "starts", (json_int_t)b->starts,
                              "forwards", forwards, "settings", settings);
     memory_need(root != NULL);
+    json_object_set_new(root, "complete", json_boolean(!b->incomplete));
+    if (b->cluster_id != 0) {
+        json_object_set_new(root, "cluster_id", json_sprintf("%016" PRIx64, b->cluster_id));
+    }
 
     char sum[SUM_LEN];
     sum_of(root, sum);
@@ -126,6 +132,19 @@ static bool read_head(const json_t *root, struct backup *ret)
     return good;
 }
 
+/* A file need have neither key. */
+static bool read_origin(const json_t *root, struct backup *ret)
+{
+    const json_t *complete = json_object_get(root, "complete");
+    const json_t *id = json_object_get(root, "cluster_id");
+    const char *digits = json_is_string(id) ? json_string_value(id) : "";
+
+    ret->incomplete = json_is_false(complete);
+    ret->cluster_id = strtoull(digits, NULL, 16);
+    return (complete == NULL || json_is_boolean(complete)) &&
+           (id == NULL || (strlen(digits) == ID_DIGITS && ret->cluster_id != 0));
+}
+
 static bool read_texts(const json_t *root, struct backup *ret)
 {
     json_t *forwards = json_object_get(root, "forwards");
@@ -173,13 +192,15 @@ static bool read_root(json_t *root, char ret_why[BACKUP_WHY_LEN], struct backup 
 
     const json_int_t schema = json_integer_value(json_object_get(root, "schema"));
     if (schema > SCHEMA) {
+        ret->later_format = true;
         return refuse(ret_why, "has format %lld, and this release knows only format %d",
                       (long long)schema, SCHEMA);
     }
     if (!is_intact(root)) {
         return refuse(ret_why, "is damaged: its content does not match its checksum");
     }
-    if (schema != SCHEMA || !read_head(root, ret) || !read_texts(root, ret)) {
+    if (schema != SCHEMA || !read_head(root, ret) || !read_origin(root, ret) ||
+        !read_texts(root, ret)) {
         return refuse(ret_why, "is damaged: a value is missing or out of range");
     }
 
@@ -189,6 +210,7 @@ static bool read_root(json_t *root, char ret_why[BACKUP_WHY_LEN], struct backup 
 
 bool backup_parse(const char *text, size_t length, char ret_why[BACKUP_WHY_LEN], struct backup *ret)
 {
+    ret->later_format = false;
     if (length == 0) {
         return refuse(ret_why, "is empty");
     }
@@ -233,4 +255,17 @@ static uint32_t only_in(const struct backup *a, const struct backup *b, bool val
 uint32_t backup_differences(const struct backup *a, const struct backup *b)
 {
     return only_in(a, b, true) + only_in(b, a, false);
+}
+
+uint32_t backup_missing(const struct backup *a, const struct backup *b)
+{
+    return only_in(a, b, true);
+}
+
+const char *backup_counts(const struct backup *b, char ret[BACKUP_COUNTS_LEN])
+{
+    snprintf(ret, BACKUP_COUNTS_LEN, "%u %s and %u %s", b->forwards_n,
+             plural_of(b->forwards_n, "forward", "forwards"), b->settings_n,
+             plural_of(b->settings_n, "setting", "settings"));
+    return ret;
 }

@@ -10,13 +10,17 @@
 
 #include "node/registry/registry_era.h"
 
-#define BACKUP_BYTES_MAX (1 << 20) /* several times the largest that can be written */
-#define BACKUP_TAKEN_LEN 32
-#define BACKUP_WHY_LEN   256
+#define BACKUP_BYTES_MAX  (1 << 20) /* several times the largest that can be written */
+#define BACKUP_TAKEN_LEN  32
+#define BACKUP_WHY_LEN    256
+#define BACKUP_COUNTS_LEN 64
 
 struct backup {
     char cluster[NAME_LEN];
+    uint64_t cluster_id;          /* tells clusters of one name apart; 0: not known */
     char taken[BACKUP_TAKEN_LEN]; /* RFC 3339 */
+    bool incomplete;              /* it may lack acknowledged writes */
+    bool later_format;            /* why backup_parse has refused it */
     struct registry_era reached;
     uint64_t starts; /* the highest incarnation of any node */
     uint32_t forwards_n, settings_n;
@@ -36,5 +40,10 @@ void backup_omit_test_keys(struct backup *b);
 
 /* The number of forwards and settings that only one of the two has, or that have another value. */
 uint32_t backup_differences(const struct backup *a, const struct backup *b);
+/* The number of forwards and settings of `a` that `b` lacks, or has with another value. */
+uint32_t backup_missing(const struct backup *a, const struct backup *b);
+
+/* "1 forward and 0 settings" */
+const char *backup_counts(const struct backup *b, char ret[BACKUP_COUNTS_LEN]);
 
 #endif

@@ -25,6 +25,8 @@ struct reading {
     const struct cluster *cluster;
     uint64_t roster, cluster_id;
     uint64_t lost;             /* they abstain from their next start on, if not already */
+    uint64_t restored;         /* their folders are a copy, which the next `up` would accept */
+    uint64_t released;         /* they have not started since a recovery or restore freed them */
     uint64_t accepted;         /* their logs count although they abstain, and hold nothing */
     struct raft_image carried; /* of generation 0 if there is none */
     bool carried_counts;       /* a node would start with it */
@@ -342,18 +344,40 @@ int stored_logs_read(const struct cluster *c, struct stored_logs **ret)
     return stored_logs_read_some(c, design_nodes(&c->topology), 0, ret);
 }
 
+static void look_at_folders(struct reading *r, uint64_t nodes)
+{
+    const struct cluster *c = r->cluster;
+    r->released = disk_loss_released(c);
+    if (workdir_running(&c->workdir, c->name)) {
+        r->cluster_id = disk_look_cluster_id(c);
+        r->lost = disk_loss_find(c, nodes) & ~r->released;
+        return;
+    }
+
+    /* A stopped cluster may be about to take the id of its folders. */
+    struct disk_plan *plan = disk_plan_new(c, true);
+    r->cluster_id = plan->cluster_id;
+    r->lost = plan->lost & ~r->released;
+    r->restored = plan->restored;
+    free(plan);
+}
+
+/* A released node has acknowledged nothing in the new era, so it is current even without a log. */
+static uint64_t current_nodes(const struct reading *r)
+{
+    const struct stored_logs *logs = r->logs;
+    const uint64_t unstarted = r->carried_counts ? r->released & (logs->read | logs->empty) : 0;
+    return (logs->read & ~logs->abstaining & ~r->restored) | unstarted;
+}
+
 int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
                           struct stored_logs **ret)
 {
-    /* A stopped cluster may be about to take the id of its folders. */
-    struct disk_plan *plan = disk_plan_new(c, !workdir_running(&c->workdir, c->name));
     struct reading r = {.cluster = c,
                         .roster = roster_hash(&c->topology),
-                        .cluster_id = plan->cluster_id,
-                        .lost = plan->lost & ~disk_loss_released(c),
                         .accepted = accepted,
                         .logs = memory_new(1, sizeof *r.logs)};
-    free(plan);
+    look_at_folders(&r, nodes);
 
     const int code = read_nodes(&r, nodes);
     state_copy_remove(c);
@@ -369,6 +393,7 @@ int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t acce
         offer(r.logs, &r.carried);
     }
     r.logs->newest.starts = max(r.logs->newest.starts, starts);
+    r.logs->current = current_nodes(&r);
 
     raft_image_deinit(&r.carried);
     *ret = r.logs;
@@ -380,6 +405,11 @@ void stored_logs_free(struct stored_logs **logs)
     raft_image_deinit(&(*logs)->newest);
     free(*logs);
     *logs = NULL;
+}
+
+bool stored_logs_hold_all(const struct stored_logs *logs)
+{
+    return members_majority(logs->newest.members, logs->current);
 }
 
 bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t)

@@ -20,6 +20,7 @@ struct stored_logs {
     uint64_t read;                 /* the nodes whose log was read */
     uint64_t empty;                /* the nodes that have none, and would start without one */
     uint64_t abstaining;           /* the nodes that have lost a disk, and not got the log since */
+    uint64_t current;              /* the nodes that still have all that they have acknowledged */
     uint64_t old;   /* the nodes that abstain, and whose old log was read all the same */
     uint64_t aside; /* those of `old` whose best log is the one that was set aside */
     uint64_t stray; /* the nodes whose old log is not known to be from this cluster's history */
@@ -40,13 +41,15 @@ struct stored_logs {
  * be read, or if a copy cannot be written. */
 MUST_CHECK int stored_logs_read(const struct cluster *c, struct stored_logs **ret);
 /* The same for some of the nodes. One that abstains and has no old log is read only if it is
- * `accepted`. */
+ * `accepted`. While the cluster runs, the folders of the others are not touched. */
 MUST_CHECK int stored_logs_read_some(const struct cluster *c, uint64_t nodes, uint64_t accepted,
                                      struct stored_logs **ret);
 void stored_logs_free(struct stored_logs **logs);
 
-/* Whether `newest` holds every committed entry: a majority of its voters were read, or no node has
- * a log that was not. */
+/* Whether `newest` is sure to hold every acknowledged write. */
+bool stored_logs_hold_all(const struct stored_logs *logs);
+/* Whether no log that was not read can hold more than `newest`: a majority of its voters were
+ * read, or no other node has a log. */
 bool stored_logs_complete(const struct stored_logs *logs, const struct topology *t);
 /* The member with the newest of the logs that were read, old or not; none if all are blank. */
 struct proc_id stored_logs_best(const struct stored_logs *logs);

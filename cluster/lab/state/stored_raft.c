@@ -253,6 +253,7 @@ int stored_raft_carry(const struct stored_edit *edit, json_t *changes,
     int code = carry(edit, logs, same_start, changes, ret_carried);
     if (code == OUTCOME_DONE && ret_carried->snapshot != NULL) {
         code = stored_backup_extract(edit->last, &logs->newest, ret_before);
+        ret_before->incomplete = !stored_logs_hold_all(logs);
     }
     stored_logs_free(&logs);
     return code;

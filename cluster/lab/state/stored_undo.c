@@ -61,6 +61,7 @@ int stored_undo_prepare(const struct stored_edit *edit, const char *kept_text,
     if (stored_changes_names(changes, "forwards", "removed") != NULL) {
         TRY(stored_backup_save_before(c, registry, path));
         add_step(edit, undo, "rehome raft restore", path);
+        text_add(undo, sizeof undo, " --yes");
     }
     return retry_note_write(c, RETRY_NOTE_EDIT, edit->topology->hash, undo);
 }

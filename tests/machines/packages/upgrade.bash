@@ -131,6 +131,6 @@ END
 
 the_upgraded_cluster_is_restored_from_a_backup() {
     rehome forward 1060 1030 && rehome raft backup "$work/registry.backup" && forward_was 1030 pub || return
-    rehome raft restore "$work/registry.backup" && await_healthy && forward_was 1030 sub2 || return
+    rehome raft restore "$work/registry.backup" --yes && await_healthy && forward_was 1030 sub2 || return
     down_passes REG-1 CLI-1
 }

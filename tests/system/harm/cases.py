@@ -57,8 +57,13 @@ class Case:
             self.orphans += 1
 
     def forwards(self) -> Any:
-        self.do("raft backup seen.backup")
-        return json.loads((self.folder / "seen.backup").read_text())["forwards"]
+        """Also those of a backup that is incomplete, as before a recovery."""
+        seen = self.folder / "seen.backup"
+        seen.unlink(missing_ok=True)
+        result = self.run(self.argv("raft backup seen.backup"))
+        if not seen.exists():
+            raise Wrong(f"`raft backup` ended with {result.returncode}: {result.stderr}")
+        return json.loads(seen.read_text())["forwards"]
 
     def prepare(self) -> None:
         pass
@@ -96,7 +101,7 @@ class Backup(Kept):
 
 
 class Restore(Kept):
-    words = "raft restore {root}/old.backup"
+    words = "raft restore {root}/old.backup --yes"
     undo = "undo:"
     commit = r"rename.*(carried|before)|fsync.*small$|unreadable.*joined"
 

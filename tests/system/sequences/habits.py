@@ -57,7 +57,9 @@ class Restore(Step):
 
     def play(self, cluster: Cluster, properties: Properties) -> None:
         if (cluster.folder / self.file).exists():
-            properties.note_restore(self.file, type_checked(cluster, properties, ["raft", "restore", self.file]))
+            # 2.0.0 refuses --yes here.
+            yes = ["--yes"] if "recover or restore" in cluster.run(["raft", "--help"]).out else []
+            properties.note_restore(self.file, type_checked(cluster, properties, ["raft", "restore", self.file, *yes]))
 
 
 @dataclass

@@ -191,7 +191,7 @@ class Properties:
         before = self.status
         self.observe_after_command()
 
-        typed = " ".join(result.words)
+        typed = " ".join(result.words).removesuffix(" --yes")  # only one of two builds may get it
         if before.get("healthy") and not before["faults"] and result.words[0] not in KEYS:
             # Whether a node "leads already" depends on the last election.
             succeeds = result.code == 0 or (result.code == EXISTS and "already" in result.err)

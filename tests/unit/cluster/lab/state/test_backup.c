@@ -58,6 +58,20 @@ TEST(test_backup__the_test_keys_in_an_older_file_are_left_out)
     free(text);
 }
 
+TEST(test_backup__the_mark_and_the_cluster_id_are_read_as_they_were_written)
+{
+    make_small();
+    one.incomplete = true;
+    one.cluster_id = UINT64_MAX - 1;
+
+    char *text = backup_format(&one);
+    assert_non_null(strstr(text, "\"complete\": false"));
+    assert_true(backup_parse(text, strlen(text), why, &other));
+    assert_true(other.incomplete);
+    assert_int_equal(other.cluster_id, UINT64_MAX - 1);
+    free(text);
+}
+
 TEST(test_backup__every_truncation_is_named)
 {
     make_small();
@@ -105,4 +119,5 @@ TEST(test_backup__a_changed_an_added_and_a_removed_row_count_once_each)
     other.forwards[other.forwards_n++] = (struct registry_forward){"1005", "1006"};
     other.settings_n = 0;
     assert_int_equal(backup_differences(&one, &other), 3);
+    assert_int_equal(backup_missing(&one, &other), 2);
 }
