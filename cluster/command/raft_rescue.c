@@ -96,6 +96,7 @@ static int read_logs(struct rescue *r)
     }
 
     TRY(rebuild_read_logs(&r->rebuild, design_nodes(&r->c->topology), accepted_logs(r), &r->logs));
+    ASSERT(r->logs != NULL);
     if (r->logs->newest.snapshot == NULL) {
         return OUTCOME_DONE;
     }
