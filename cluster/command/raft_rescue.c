@@ -246,6 +246,15 @@ static int ask_to_restore(const struct rescue *r)
     return need_yes(r, "Restore? (yes or no)");
 }
 
+/* Unless all that was replaced is saved, a later backup of the user's may hold the only copy. */
+static void note_restored(const struct rescue *r)
+{
+    if (!stored_logs_hold_all(r->logs)) {
+        stored_backup_note_given_up(r->c, r->content.reached.index, r->rebuild.era.index);
+    }
+    stored_backup_note_restored(r->c, &r->content);
+}
+
 static int restore(struct rescue *r)
 {
     const char *path = r->o->args[1];
@@ -275,7 +284,7 @@ static int restore(struct rescue *r)
 
     const struct members members = members_to_keep(r);
     TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
-    stored_backup_note_restored(r->c, &r->content);
+    note_restored(r);
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters | members.standbys,
                       !r->o->no_wait));
 
@@ -529,7 +538,7 @@ static int recover(struct rescue *r)
 
     const struct members members = members_recovered(r->logs->newest.members, r->survivor);
     TRY(rebuild_write(&r->rebuild, r->logs, members, &r->content));
-    stored_backup_note_recovered(r->c, r->content.reached.index, r->rebuild.era.index);
+    stored_backup_note_given_up(r->c, r->content.reached.index, r->rebuild.era.index);
     TRY(rebuild_start(&r->rebuild, members, answered | members.voters, !r->o->no_wait));
     tell_recovered(r, answered);
     return OUTCOME_DONE;

@@ -45,10 +45,15 @@ is_kept() {
 
     saved=$(rehome raft recover pub --yes --json | jq -r .before)
     jq_true '.complete == false' "$saved"
-    is_kept 73 "a state that a recovery has given up"
+    is_kept 73 "a state that a recovery or restore has given up"
 
     run -0 rehome raft restore rest --yes --quiet
     [[ "$output" == *"rest is marked as incomplete"* ]]
+    is_kept 73 "has given up"
+
+    rehome raft restore nightly --yes --quiet
+    eventually 10 rehome forward 1040 1042
+    backup nightly '{"1040": "1042"}'
 }
 
 @test "the state that an edit has left is no complete backup, but that of a restore is" {
@@ -63,6 +68,8 @@ is_kept() {
     run -69 rehome raft backup rest
     jq_true '.complete == false' rest
 
+    rehome raft restore rest --yes --quiet
+    is_kept 73 "has given up"
     rehome raft restore nightly --yes --quiet
     backup nightly '{"1040": "1041"}'
 }

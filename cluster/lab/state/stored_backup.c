@@ -13,9 +13,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define RESTORED_FROM "restored-from.id" /* the cluster that the last restored backup was of */
-#define GIVEN_UP \
-    "given-up" /* a line for each recovery: the last entry kept, and the next era's first */
+/* Two notes in the cluster's folder. The first has the id of the cluster whose backup was restored
+ * last. The second has a line "FROM TO" for each era that gave up the entries between those two,
+ * and a line "INDEX INDEX" for each entry that a restore has brought back. */
+#define RESTORED_FROM "restored-from.id"
+#define GIVEN_UP      "given-up"
+
 #define STAGED     ".rehome-part"
 #define OTHER_FILE "rehome raft backup OTHER_FILE"
 #define MOVE_AWAY  "move that file away, or choose another name"
@@ -87,18 +90,7 @@ int stored_backup_load(const char *path, struct backup *ret)
 
 /* -- Whether a file may be replaced. -- */
 
-void stored_backup_note_restored(const struct cluster *c, const struct backup *b)
-{
-    const struct identity origin = identity_of(b->cluster_id, "cluster");
-    err_ignore(identity_write(c->folder, RESTORED_FROM, &origin),
-               "a later backup then refuses to replace that file");
-
-    char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, GIVEN_UP);
-    (void)unlink(path);
-}
-
-/* Empty if there was no recovery since the last restore. The caller frees the text. */
+/* The caller frees the text. */
 static char *read_given_up(const struct cluster *c, char ret_path[WORKDIR_PATH_MAX])
 {
     char *text = NULL;
@@ -107,29 +99,38 @@ static char *read_given_up(const struct cluster *c, char ret_path[WORKDIR_PATH_M
     return whole_file_read(ret_path, &text, &length) == ERR_OK ? text : memory_new(1, 1);
 }
 
-void stored_backup_note_recovered(const struct cluster *c, uint64_t kept_index, uint64_t era_index)
+void stored_backup_note_given_up(const struct cluster *c, uint64_t from, uint64_t to)
 {
     char path[WORKDIR_PATH_MAX];
     char *earlier = read_given_up(c, path);
     char *text = NULL;
-    memory_need(asprintf(&text, "%s%" PRIu64 " %" PRIu64 "\n", earlier, kept_index, era_index) >=
-                0);
+    memory_need(asprintf(&text, "%s%" PRIu64 " %" PRIu64 "\n", earlier, from, to) >= 0);
 
     err_ignore(workdir_write(path, text, strlen(text)), "that must not keep the nodes stopped");
     free(text);
     free(earlier);
 }
 
-/* Whether a recovery has gone on from before this entry. A backup may be its only copy. */
+void stored_backup_note_restored(const struct cluster *c, const struct backup *b)
+{
+    const struct identity origin = identity_of(b->cluster_id, "cluster");
+    err_ignore(identity_write(c->folder, RESTORED_FROM, &origin),
+               "a later backup then refuses to replace that file");
+    stored_backup_note_given_up(c, b->reached.index, b->reached.index);
+}
+
+/* A backup of such an entry may be its only copy. */
 static bool was_given_up(const struct cluster *c, uint64_t index)
 {
     char path[WORKDIR_PATH_MAX];
     char *text = read_given_up(c, path);
     char *rest = text;
     bool was = false;
-    for (char *line = NULL; !was && (line = strsep(&rest, "\n")) != NULL;) {
-        const uint64_t kept = strtoull(line, &line, 10);
-        was = kept < index && index < strtoull(line, NULL, 10);
+    for (char *line = NULL; (line = strsep(&rest, "\n")) != NULL;) {
+        const uint64_t from = strtoull(line, &line, 10);
+        const uint64_t to = strtoull(line, NULL, 10);
+        const bool brought_back = from == index && to == index;
+        was = (was && !brought_back) || (from < index && index < to);
     }
 
     free(text);
@@ -154,7 +155,8 @@ static const char *other_history(const struct cluster *c, const struct backup *b
     if (old->reached.index > b->reached.index) {
         return "a later state";
     }
-    return was_given_up(c, old->reached.index) ? "a state that a recovery has given up" : NULL;
+    return was_given_up(c, old->reached.index) ? "a state that a recovery or restore has given up"
+                                               : NULL;
 }
 
 static int check_successor(const struct cluster *c, const struct backup *b,

@@ -24,8 +24,8 @@ MUST_CHECK int stored_backup_save_before(const struct cluster *c, const struct b
                                          char ret_path[WORKDIR_PATH_MAX]);
 /* Note that the cluster goes on from this backup, so that its own may replace that one. */
 void stored_backup_note_restored(const struct cluster *c, const struct backup *b);
-/* Note that a recovery has given up the entries between these two, so that no backup of them is
+/* Note that a new era has given up the entries between these two, so that no backup of them is
  * replaced. */
-void stored_backup_note_recovered(const struct cluster *c, uint64_t kept_index, uint64_t era_index);
+void stored_backup_note_given_up(const struct cluster *c, uint64_t from, uint64_t to);
 
 #endif
