@@ -107,16 +107,13 @@ static int read_logs(struct rescue *r)
 }
 
 /* Where nobody can be asked, the answer is not yes. */
-static int need_yes(const struct rescue *r, const char *question)
+static int need_yes(struct rescue *r, const char *question)
 {
     if (r->agreed) {
         return OUTCOME_DONE;
     }
     if (question_possible()) {
-        if (!question_confirm(question)) {
-            return outcome_error(OUTCOME_NO, NULL, "nothing was changed");
-        }
-        return OUTCOME_DONE;
+        return rebuild_confirm(&r->rebuild, question);
     }
 
     const char *argument = r->o->args[1];
@@ -229,7 +226,7 @@ static int refuse_stalled_majority(const struct rescue *r)
     return rebuild_refuse_stalled(&r->rebuild, UINT64_MAX);
 }
 
-static int ask_to_restore(const struct rescue *r)
+static int ask_to_restore(struct rescue *r)
 {
     const char *path = r->o->args[1];
     if (r->content.incomplete) {
@@ -444,7 +441,7 @@ static void tell_loss(const struct rescue *r)
                      name);
 }
 
-static int ask_to_recover(const struct rescue *r)
+static int ask_to_recover(struct rescue *r)
 {
     if (!r->agreed || !r->o->quiet) {
         tell_loss(r);

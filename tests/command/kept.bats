@@ -213,8 +213,8 @@ kill_icma_with_records() {
     mv "$kept/proc/icma/icm.db" "$BATS_TEST_TMPDIR/mine"
     mv "$kept/proc/icmb" "$BATS_TEST_TMPDIR"
 
-    run -0 up
-    mv "$(sed -n 's/.*That is kept as \(.*\): put it beside.*/\1/p' <<<"$output")" "$BATS_TEST_TMPDIR/mine/icm.db-wal"
+    up
+    mv "$kept"/proc/icma/icm.db-wal.left-* "$BATS_TEST_TMPDIR/mine/icm.db-wal"
     [ "$(records_in "$BATS_TEST_TMPDIR/mine")" -gt 0 ]
 }
 

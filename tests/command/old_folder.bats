@@ -208,7 +208,7 @@ copy_all_with_a_forward() {
     # The command cannot know the age of this copy, so only the user's marker tells of the loss.
     rehome kill sub2 --no-wait --quiet
     cp "$procs/sub2/start-mark" "$copies/sub2/raft"
-    rm -r "$procs/sub2/raft"
+    rm -r "$procs"/sub2/{raft,reached}
     cp -a "$copies/sub2/raft" "$procs/sub2"
     touch "$procs/sub2/abstains"
     rehome start sub2 --no-wait --quiet

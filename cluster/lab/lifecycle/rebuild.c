@@ -10,6 +10,7 @@
 #include "cluster/lab/state/stored_commit.h"
 #include "cluster/lab/state/stored_state.h"
 #include "cluster/terminal/memory_text.h"
+#include "cluster/terminal/question.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
@@ -84,6 +85,25 @@ int rebuild_open(const struct cluster *c, struct rebuild *ret)
     TRY(operator_open(c, &ret->client));
     break_settle(c);
     rebuild_survey(ret);
+    return OUTCOME_DONE;
+}
+
+int rebuild_confirm(struct rebuild *r, const char *question)
+{
+    const struct cluster *c = r->cluster;
+    r->locked = false;
+    cluster_lock_release();
+    if (!question_confirm(question)) {
+        return outcome_error(OUTCOME_NO, NULL, "nothing was changed");
+    }
+
+    TRY(cluster_lock_take(c));
+    r->locked = true;
+    if (r->client == NULL && c->up && workdir_running(&c->workdir, c->name)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
+                             "processes of '%s' were started meanwhile. Nothing was changed",
+                             c->name);
+    }
     return OUTCOME_DONE;
 }
 

@@ -28,11 +28,13 @@ struct rebuild {
     bool locked;
 };
 
-/* Lock the workdir, and survey the cluster if it runs. Call rebuild_close also after an error. */
+/* Lock the cluster, and survey it if it runs. Call rebuild_close also after an error. */
 MUST_CHECK int rebuild_open(const struct cluster *c, struct rebuild *ret);
 /* Without a commit, this starts the stopped nodes again. */
 void rebuild_close(struct rebuild *r);
 void rebuild_survey(struct rebuild *r);
+/* Ask the user, and fail without a yes. Other commands may work meanwhile, so survey again. */
+MUST_CHECK int rebuild_confirm(struct rebuild *r, const char *question);
 
 /* Fill a backup from a new snapshot of a node with a sound disk. It holds every write that was
  * acknowledged before the last survey, and only committed ones. false: no leader has a majority, or

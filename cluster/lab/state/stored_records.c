@@ -1,9 +1,7 @@
 #include "cluster/lab/state/stored_records.h"
 
 #include "cluster/lab/host/machines.h"
-#include "cluster/lab/host/proc_folder.h"
 #include "cluster/lab/host/state_copy.h"
-#include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/roster.h"
@@ -13,7 +11,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#define FILE_LEN 64
+#define FILE_LEN 32
 #define WHY_LEN  (2 * WORKDIR_PATH_MAX)
 
 static uint64_t sides_of(const struct topology *t)
@@ -117,49 +115,6 @@ int stored_records_check(const struct stored_edit *edit)
         const char *fate = fate_of(edit, id);
         if (fate != NULL) {
             TRY(check_side(edit, id, fate));
-        }
-    }
-    return OUTCOME_DONE;
-}
-
-/* -- A write-ahead log without its database. -- */
-
-static int keep_log_of(const struct cluster *c, struct proc_id id)
-{
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
-    char log[FILE_LEN];
-    snprintf(log, sizeof log, "%s-wal", database_of(p));
-
-    const struct proc_folder_file files[] = {{database_of(p), 0}, {log, 0}};
-    struct proc_folder_view views[PROCS_MAX + 1];
-    proc_folder_read(c, proc_set_of(id), files, 2, views);
-    struct proc_folder_view *view = &views[id.v];
-    const bool alone = view->answered && !view->at[0].exists && view->at[1].exists;
-    proc_folder_view_deinit(view);
-    if (!alone) {
-        return OUTCOME_DONE;
-    }
-
-    char aside[2 * FILE_LEN];
-    struct proc_folder_job job = {0};
-    snprintf(aside, sizeof aside, "%s.%" PRId64, log, tick_wall_us());
-    proc_folder_add(&job, PROC_FOLDER_MOVE, log, aside);
-    TRY(proc_folder_change(c, id, &job, "set the write-ahead log aside"));
-
-    char folder[WHY_LEN];
-    outcome_progress("the %s of %s is gone, and lacks the newest records without its write-ahead "
-                     "log. That is kept as %s/%s: put it beside the database, as %s",
-                     database_of(p), p->name, folder_of(c, p->name, folder), aside, log);
-    return OUTCOME_DONE;
-}
-
-int stored_records_keep_logs(const struct stored_edit *edit)
-{
-    const struct topology *kept = &edit->last->topology;
-    const uint64_t sides = sides_of(kept);
-    PROC_SET_EACH (id, sides) {
-        if (proc_id_some(roster_proc(kept, id, edit->topology))) {
-            TRY(keep_log_of(edit->last, id));
         }
     }
     return OUTCOME_DONE;

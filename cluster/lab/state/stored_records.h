@@ -8,9 +8,6 @@
 /* Refuse to remove a side that holds records, or to give it another side or pair. Changes
  * nothing. */
 MUST_CHECK int stored_records_check(const struct stored_edit *edit);
-/* If the user has moved the database of a side that stays away without its write-ahead log, rename
- * that log. SQLite would delete it when the side makes a new database. */
-MUST_CHECK int stored_records_keep_logs(const struct stored_edit *edit);
 /* If the edit changes what the ids in a record mean, pin the stored ones (store_pin.h). */
 MUST_CHECK int stored_records_pin(const struct stored_edit *edit);
 

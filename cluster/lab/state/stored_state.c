@@ -95,7 +95,6 @@ static int check_and_commit(const struct stored_edit *edit, const char *kept_tex
         return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
     }
 
-    TRY(stored_records_keep_logs(edit));
     TRY(stored_records_pin(edit));
     TRY(stored_undo_prepare(edit, kept_text, changes, before));
     return stored_commit_make(edit, kept_text, carried->snapshot != NULL ? carried : NULL);
