@@ -304,6 +304,23 @@ the folder of pga is an old copy" ]
 }
 
 # bats test_tags=full
+@test "the notes of how far a log and a database have got, and of what a recovery gave up, are read in this format" {
+    mkdir -p "$REHOME_HOME"
+    tar -xJf tests/compat/reached-1.tar.xz -C "$REHOME_HOME"
+    db=$REHOME_HOME/clusters/small/proc/icma/icm.db
+    mv "$db" "$BATS_TEST_TMPDIR"
+    cp "$REHOME_HOME/old-icm.db" "$db"
+
+    run -65 "$REHOME" up --topology small --calls-per-second 0
+    [[ "$output" == *"the log of sub1 is an old copy"*"is not the database that the process last left"* ]]
+
+    mv "$BATS_TEST_TMPDIR/icm.db" "$db"
+    "$REHOME" up --topology small --calls-per-second 0 --quiet
+    [[ "$("$REHOME" forward 1005 1007 2>&1)" == *"forward 1005 1006"* ]]
+    run -73 "$REHOME" raft backup "$REHOME_HOME/given-up.backup"
+}
+
+# bats test_tags=full
 @test "a trimmed run and a trimmed cluster of this format are read" {
     mkdir -p "$REHOME_HOME"
     tar -xJf tests/compat/trimmed-1.tar.xz -C "$REHOME_HOME"
