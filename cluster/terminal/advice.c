@@ -15,11 +15,18 @@
 #define CLUSTER     " --cluster"
 #define OPTION_LEN  256
 #define CALLED      "REHOME_CALLED" /* set by the wrapper at the root of a checkout */
+#define LOWER_CASE  "abcdefghijklmnopqrstuvwxyz"
 #define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./:,@%="
 
 static char own_name[ADVICE_MAX / 2] = NAME;
-static char cluster_option[OPTION_LEN]; /* " --cluster NAME", or empty */
-static char up_options[ADVICE_MAX];
+
+/* The cluster that advice is about. */
+struct aim {
+    char cluster_option[OPTION_LEN]; /* " --cluster NAME", or empty */
+    char up_options[ADVICE_MAX];
+};
+
+static struct aim current;
 
 static bool begins_with(const char *text, const char *start)
 {
@@ -69,15 +76,21 @@ void advice_begin(const char *called)
     (void)unsetenv(CALLED); /* child processes are invoked under other names */
 }
 
-void advice_about(const char *cluster_or_null, const char *again)
+static void take_aim(const char *cluster_or_null, const char *again, struct aim *ret)
 {
-    cluster_option[0] = '\0';
+    ret->cluster_option[0] = '\0';
     if (cluster_or_null != NULL) {
-        snprintf(cluster_option, sizeof cluster_option, CLUSTER);
-        (void)advice_add(cluster_option, sizeof cluster_option, cluster_or_null);
+        snprintf(ret->cluster_option, sizeof ret->cluster_option, CLUSTER);
+        (void)advice_add(ret->cluster_option, sizeof ret->cluster_option, cluster_or_null);
     }
 
-    snprintf(up_options, sizeof up_options, "%s", begins_with(again, UP) ? again + strlen(UP) : "");
+    snprintf(ret->up_options, sizeof ret->up_options, "%s",
+             begins_with(again, UP) ? again + strlen(UP) : "");
+}
+
+void advice_about(const char *cluster_or_null, const char *again)
+{
+    take_aim(cluster_or_null, again, &current);
 }
 
 /* Skip one token: a quoted string, a backslash with the next character, or a single character. */
@@ -101,42 +114,106 @@ static bool is_argument(const char *at, const char *word_before, const char *sub
            isalnum((unsigned char)at[-2]);
 }
 
-/* Two blanks separate alternatives. */
+/* Two blanks separate alternatives. A sentence has a command in backquotes, or before a comma. */
 static bool ends_command(const char *at)
 {
-    return *at == '\0' || *at == ';' || *at == '\n' || begins_with(at, "  ") ||
-           begins_with(at, " &&");
+    return *at == '\0' || *at == ';' || *at == '\n' || *at == '`' || begins_with(at, "  ") ||
+           begins_with(at, " &&") || begins_with(at, ", ");
 }
 
-static bool lacks_cluster(const char *subcommand)
+static bool begins_with_words(const char *text, const char *words)
 {
-    static const char *const unrelated[] = {
-        "-",   "bench",    "explain", "impact", "runs prune", "scenario list", "scenario show",
-        "sim", "topology", "up"};
-    for (size_t i = 0; i < sizeof unrelated / sizeof unrelated[0]; i++) {
-        if (begins_with(subcommand, unrelated[i])) {
-            return false;
+    const size_t length = strlen(words);
+    return begins_with(text, words) && (text[length] == ' ' || ends_command(text + length));
+}
+
+/* Whether the rest of the command has this option, which begins with a blank. */
+static bool has_option(const char *rest, const char *option)
+{
+    for (const char *at = rest; !ends_command(at); at = skip_token(at)) {
+        if (begins_with_words(at, option)) {
+            return true;
         }
     }
-
-    for (const char *at = subcommand; !ends_command(at); at = skip_token(at)) {
-        if (begins_with(at, CLUSTER " ")) {
-            return false;
-        }
-    }
-    return true;
+    return false;
 }
 
-/* What is inserted after the subcommand. */
-static const char *aim_of(const char *subcommand)
+static bool is_one_of(const char *subcommand, const char *const *list)
 {
-    if (begins_with(subcommand, "up") && ends_command(subcommand + strlen("up"))) {
-        return up_options;
+    while (*list != NULL && !begins_with_words(subcommand, *list)) {
+        list++;
     }
-    return lacks_cluster(subcommand) ? cluster_option : "";
+    return *list != NULL;
 }
 
-static const char *rewrite(const char *text, const char *program, char ret[ADVICE_MAX])
+/* Whether the command has an argument before its options. */
+static bool has_subject(const char *subcommand)
+{
+    const char *rest = subcommand + strspn(subcommand, LOWER_CASE);
+    if (begins_with_words(rest, " --all-checks")) {
+        rest += strlen(" --all-checks");
+    }
+    return !ends_command(rest) && rest[1] != '-';
+}
+
+/* A command that is not listed here is taken to act on a cluster, which is the safe mistake. */
+static bool acts_on_cluster(const char *subcommand)
+{
+    static const char *const never[] = {"bench", "explain",  "shrink", "sim",
+                                        "sweep", "topology", NULL};
+    static const char *const only_here[] = {"chaos", "scenario", NULL};
+    static const char *const unless_given[] = {"check", "impact", "open", "pcap", "report", NULL};
+
+    if (subcommand[0] == '-' || is_one_of(subcommand, never) || has_option(subcommand, " --help") ||
+        has_option(subcommand, " --run") || has_option(subcommand, " --sim") ||
+        has_option(subcommand, " --lessons")) {
+        return false;
+    }
+    if (begins_with_words(subcommand, "runs")) {
+        return begins_with_words(subcommand, "runs trim");
+    }
+    if (is_one_of(subcommand, only_here)) {
+        return has_option(subcommand, " --here");
+    }
+    return !is_one_of(subcommand, unless_given) || !has_subject(subcommand);
+}
+
+/* Append the options of an `up` that are known to belong to the cluster, and return the rest. An
+ * `up` with another topology is left alone: with --cluster it would edit this cluster. */
+static const char *aim_up(const struct aim *aim, const char *rest, char ret[ADVICE_MAX])
+{
+    const char *after = rest;
+    if (!ends_command(rest)) {
+        if (!begins_with_words(rest, aim->up_options)) {
+            return rest;
+        }
+        after += strlen(aim->up_options);
+    }
+
+    const bool is_named = has_option(aim->up_options, CLUSTER) || has_option(after, CLUSTER);
+    const bool is_other = has_option(after, " --topology");
+    text_add(ret, ADVICE_MAX, "%s%s", aim->up_options,
+             is_named || is_other ? "" : aim->cluster_option);
+    return after;
+}
+
+/* Append the subcommand and what aims it, and return the rest of the text. */
+static const char *aim_command(const struct aim *aim, const char *subcommand, char ret[ADVICE_MAX])
+{
+    const char *rest = subcommand + strspn(subcommand, LOWER_CASE);
+    text_add(ret, ADVICE_MAX, " %.*s", (int)(rest - subcommand), subcommand);
+
+    if (begins_with_words(subcommand, "up")) {
+        return aim_up(aim, rest, ret);
+    }
+    if (acts_on_cluster(subcommand) && !has_option(rest, CLUSTER)) {
+        text_add(ret, ADVICE_MAX, "%s", aim->cluster_option);
+    }
+    return rest;
+}
+
+static const char *rewrite(const struct aim *aim, const char *text, const char *program,
+                           char ret[ADVICE_MAX])
 {
     bool at_word_start = true;
     const char *word = text;
@@ -149,14 +226,13 @@ static const char *rewrite(const char *text, const char *program, char ret[ADVIC
         if (at_word_start) {
             word = text;
         }
-        at_word_start = *text == ' ' || *text == '\n';
+        at_word_start = *text == ' ' || *text == '\n' || *text == '`';
 
         if (command) {
             subcommand = text + sizeof NAME;
             word = subcommand;
-            text = subcommand + strspn(subcommand, "abcdefghijklmnopqrstuvwxyz");
-            text_add(ret, ADVICE_MAX, "%s %.*s%s", program, (int)(text - subcommand), subcommand,
-                     aim_of(subcommand));
+            text_add(ret, ADVICE_MAX, "%s", program);
+            text = aim_command(aim, subcommand, ret);
         } else {
             const char *next = skip_token(text);
             text_add(ret, ADVICE_MAX, "%.*s", (int)(next - text), text);
@@ -168,12 +244,19 @@ static const char *rewrite(const char *text, const char *program, char ret[ADVIC
 
 const char *advice_aimed(const char *text, char ret[ADVICE_MAX])
 {
-    return rewrite(text, NAME, ret);
+    return rewrite(&current, text, NAME, ret);
+}
+
+const char *advice_aimed_at(const char *cluster, const char *text, char ret[ADVICE_MAX])
+{
+    struct aim other;
+    take_aim(cluster, "", &other);
+    return rewrite(&other, text, NAME, ret);
 }
 
 const char *advice_typed(const char *text, char ret[ADVICE_MAX])
 {
-    return rewrite(text, own_name, ret);
+    return rewrite(&current, text, own_name, ret);
 }
 
 /* Whether the word is valid UTF-8 without control characters (C0, DEL or C1). */

@@ -12,13 +12,15 @@
 
 /* Record how the user invoked the program: `called` (argv[0]), or REHOME_CALLED if it is set. */
 void advice_begin(const char *called);
-/* Record which cluster the advice is about: its name, if a command without --cluster might choose
- * another, and the command that starts it as it was kept (may be empty). */
+/* Record which cluster the advice is about: its name, if a command without --cluster might mean
+ * another, now or later, and the command that starts it as it was kept (may be empty). */
 void advice_about(const char *cluster_or_null, const char *again);
 /* Copy the text, and aim its commands at that cluster. Each gets --cluster if it needs that, and a
  * bare `rehome up`, which would edit a kept topology, becomes `again`. */
 const char *advice_aimed(const char *text, char ret[ADVICE_MAX]);
-/* The same, and replace `rehome` at the start of each command with the name that was invoked. */
+/* The same for another cluster, which is always named. The text has no `up`. */
+const char *advice_aimed_at(const char *cluster, const char *text, char ret[ADVICE_MAX]);
+/* As advice_aimed, and replace `rehome` at the start of each command with the name that was invoked. */
 const char *advice_typed(const char *text, char ret[ADVICE_MAX]);
 /* Add a blank and a word to a command, in quotes if it needs them. false: there is no room for the
  * whole word, and nothing was added. */

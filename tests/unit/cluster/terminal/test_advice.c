@@ -117,6 +117,55 @@ TEST(test_advice__each_command_is_aimed_at_the_cluster_once)
     assert_string_equal(advice_aimed("rehome config set 'a= --cluster b'", aimed),
                         "rehome config --cluster 'my site' set 'a= --cluster b'");
     assert_string_equal(advice_aimed("rehome up; rehome up --topology sip", aimed),
-                        "rehome up --phones 9; rehome up --topology sip");
+                        "rehome up --phones 9 --cluster 'my site'; rehome up --topology sip");
+    advice_about(NULL, "");
+}
+
+static void assert_aimed(const char *text, const char *wanted)
+{
+    char aimed[ADVICE_MAX];
+    assert_string_equal(advice_aimed(text, aimed), wanted);
+    assert_string_equal(advice_aimed(wanted, aimed), wanted);
+}
+
+TEST(test_advice__an_up_is_aimed_only_with_the_topology_of_the_cluster)
+{
+    advice_about("a", "rehome up --topology small");
+    assert_aimed("rehome up --topology small --disks",
+                 "rehome up --topology small --cluster a --disks");
+    assert_aimed("rehome up --topology smaller", "rehome up --topology smaller");
+    assert_aimed("rehome down, rehome up",
+                 "rehome down --cluster a, rehome up --topology small --cluster a");
+
+    advice_about("a", "rehome up");
+    assert_aimed("rehome up --topology sip", "rehome up --topology sip");
+
+    advice_about("a", "rehome up --cluster a");
+    assert_aimed("rehome up", "rehome up --cluster a");
+    advice_about(NULL, "");
+}
+
+TEST(test_advice__a_command_that_means_no_cluster_gets_no_name)
+{
+    static const char *const unchanged[] = {"rehome runs",
+                                            "rehome scenario run 1",
+                                            "rehome chaos --seed 7",
+                                            "rehome check latest",
+                                            "rehome check --all-checks r",
+                                            "rehome events --run latest",
+                                            "rehome open --sim",
+                                            "rehome kill --help",
+                                            "rehome sweep pre-vote",
+                                            "rehome report --lessons"};
+
+    advice_about("a", "");
+    for (size_t i = 0; i < sizeof unchanged / sizeof unchanged[0]; i++) {
+        assert_aimed(unchanged[i], unchanged[i]);
+    }
+
+    assert_aimed("rehome runs trim", "rehome runs --cluster a trim");
+    assert_aimed("rehome chaos --here", "rehome chaos --cluster a --here");
+    assert_aimed("rehome report -o FILE", "rehome report --cluster a -o FILE");
+    assert_aimed("try `rehome raft transfer pub`", "try `rehome raft --cluster a transfer pub`");
     advice_about(NULL, "");
 }
