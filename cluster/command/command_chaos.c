@@ -13,6 +13,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/fault/network.h"
 #include "cluster/lab/host/build_id.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/privileges.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/operator/membership.h"
@@ -155,7 +156,7 @@ static void find_site(void)
     static char path[WORKDIR_PATH_MAX];
     draw.topology = &site.topology;
     if (run.here) {
-        outcome_need(workdir_cluster(run.cluster, &site));
+        outcome_need(context_cluster(run.cluster, &site));
         if (!workdir_running(&workdir, site.name)) {
             exit(outcome_error(OUTCOME_UNREACHABLE, site.again, "cluster '%s' is down", site.name));
         }
@@ -349,7 +350,7 @@ static void write_command(char ret[ADVICE_MAX])
 static int play_real(json_t **ret_verdict)
 {
     if (!run.here) {
-        TRY(workdir_none_up(&workdir, "rehome down      rehome chaos --here"));
+        TRY(context_none_up(&workdir, "rehome down      rehome chaos --here"));
     }
     return scenario_run(&workdir, &run, ret_verdict);
 }

@@ -9,6 +9,7 @@
 #include "cluster/judge/recording/jepsen_forwards.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/table.h"
@@ -27,20 +28,29 @@ static struct jepsen_forwards_keys keys;
 static struct run_replay_window window;
 
 /* If no run is named, judge what the running cluster has recorded so far. NULL if a run is named
- * or no cluster is running. */
+ * or the cluster is not running. */
 static json_t *judge_running(const struct options *o)
 {
     static struct cluster cluster;
     struct workdir workdir;
-    char name[NAME_LEN];
     json_t *verdict = NULL;
 
     outcome_need(workdir_find(&workdir));
-    if (o->args_n == 0 && workdir_running_one(&workdir, name)) {
-        outcome_need(workdir_cluster(o->cluster, &cluster));
+    if (o->args_n == 0 && context_runs(&workdir, o->cluster)) {
+        outcome_need(context_cluster(o->cluster, &cluster));
         outcome_need(judge_cluster(&cluster, judge_until(&cluster), &verdict));
     }
     return verdict;
+}
+
+/* The named run; else the newest of the named cluster; else the latest of all. */
+static void find_run(const struct options *o, char ret_folder[WORKDIR_PATH_MAX])
+{
+    if (o->args_n == 0 && o->cluster != NULL) {
+        outcome_need(recorded_run_newest_of(o->cluster, ret_folder, WORKDIR_PATH_MAX));
+    } else {
+        outcome_need(recorded_run_folder(o->args[0], ret_folder, WORKDIR_PATH_MAX));
+    }
 }
 
 /* The verdict of the named run; without a name, of the running cluster, or else the latest run. */
@@ -49,7 +59,7 @@ static json_t *judge_run(const struct options *o)
     char folder[WORKDIR_PATH_MAX];
     json_t *verdict = judge_running(o);
     if (verdict == NULL) {
-        outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+        find_run(o, folder);
         outcome_need(judge_again(folder, output, &verdict));
     }
     return verdict;
@@ -98,7 +108,7 @@ static int print_history(const struct options *o)
     }
 
     json_decref(judge_running(o)); /* this makes a running cluster the latest run */
-    outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+    find_run(o, folder);
     if (keys.forwards || keys.settings) {
         const struct event_choice requests = {.kinds = jepsen_forwards_kinds};
         outcome_need(judge_load(folder, &requests, &topology, &run));
@@ -116,8 +126,8 @@ const struct options_spec command_check_spec = {
                 "--export-history >history.edn",
     .lacks = OPTIONS_NO_WAIT,
     .args_doc = "[RUN]",
-    .doc = "Judges a recorded run again (an id or a folder); without one, the cluster that runs, "
-           "or else the newest run.",
+    .doc = "Judges a recorded run again (an id or a folder); without one, the cluster if it "
+           "runs, or else the newest run.",
     .rows = {{"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
              {"junit", 0, "FILE", VERDICT_OUTPUT_JUNIT, NULL, &junit},
              {"export-history", 0, NULL,
@@ -172,8 +182,9 @@ const struct options_spec command_report_spec = {
                 "rehome report latest --replay -o replay.html",
     .lacks = OPTIONS_NO_WAIT,
     .args_doc = "[RUN]",
-    .doc = "Writes a recorded run as one HTML file; without a name, that of the cluster that runs, "
-           "or else the newest.",
+    .doc =
+        "Writes a recorded run as one HTML file; without a name, that of the cluster if it runs, "
+        "or else the newest.",
     .rows = {{"output", 'o', "FILE", "write it there", NULL, &output},
              {"against", 0, "OTHER", "overlay it on that run, aligned on their first faults", NULL,
               &against},
@@ -209,11 +220,13 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
 {
     static struct opened runs[2];
     const char *names[2];
+    char folder[WORKDIR_PATH_MAX];
     struct out_file page;
 
     open_run(against, &runs[1]); /* first, because judging a running cluster changes `latest` */
     json_decref(judge_running(o));
-    open_run(o->args[0], &runs[0]);
+    find_run(o, folder);
+    open_run(folder, &runs[0]);
 
     for (int i = 0; i < 2; i++) {
         const char *slash = strrchr(runs[i].folder, '/');
@@ -241,7 +254,7 @@ static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MA
 {
     char folder[WORKDIR_PATH_MAX];
     json_t *verdict = judge_running(o); /* this makes a running cluster the latest run */
-    outcome_need(recorded_run_folder(o->args[0], folder, sizeof folder));
+    find_run(o, folder);
     if (verdict == NULL) {
         verdict = recording_judge_kept(folder);
     }

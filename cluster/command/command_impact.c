@@ -2,6 +2,7 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/command/command.h"
 #include "cluster/lab/breaking/target.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/site/assumption_notes.h"
 #include "cluster/site/topology_notes.h"
@@ -112,17 +113,16 @@ static const char *find_site(const struct options *o, const struct workdir *work
 {
     static struct cluster cluster;
     static char path[WORKDIR_PATH_MAX];
-    char name[NAME_LEN];
     if (o->args_n > 0) {
         return o->args[0];
     }
 
-    if (o->cluster == NULL && !workdir_running_one(workdir, name)) {
+    if (o->cluster == NULL && !context_runs(workdir, NULL)) {
         const char *own = backend_topology(impact.confirm.backend, NULL);
         return label_or(own, "default");
     }
 
-    outcome_need(workdir_cluster(o->cluster, &cluster));
+    outcome_need(context_cluster(o->cluster, &cluster));
     workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return path;
 }

@@ -3,6 +3,7 @@
 #include "cluster/command/command.h"
 #include "cluster/lab/host/address.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/fetchers.h"
 #include "cluster/lab/host/page_server.h"
 #include "cluster/lab/host/proc.h"
@@ -364,7 +365,6 @@ int command_open(const struct options *o, struct view *s)
 {
     struct cluster *c = &s->cluster;
     struct settings settings;
-    char name[NAME_LEN];
 
     outcome_need(workdir_find(&c->workdir));
     if (simulated) {
@@ -377,9 +377,9 @@ int command_open(const struct options *o, struct view *s)
         return serve_in_foreground(o, c, NULL);
     }
 
-    if (o->cluster != NULL || workdir_running_one(&c->workdir, name)) {
+    if (o->cluster != NULL || context_runs(&c->workdir, NULL)) {
         /* A browser's own sandbox may not start inside the cluster's user namespace. */
-        outcome_need(workdir_choose(o->cluster, c));
+        outcome_need(context_choose(o->cluster, c));
     }
     if (c->name[0] != '\0' && !workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up && rehome open",

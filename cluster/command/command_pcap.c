@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/sip_pcap.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/table.h"
@@ -26,7 +27,7 @@ static int read_capture(const struct options *o, struct view *s, struct sip_capt
         TRY(recorded_run_open(o->args[0], &s->past));
         err = sip_capture_of_run(s->past->file, &s->past->outline->history, ret);
     } else {
-        TRY(workdir_cluster(o->cluster, &s->cluster));
+        TRY(context_cluster(o->cluster, &s->cluster));
         TRY(backend_fetch(&s->cluster, true));
         err = sip_capture_of_cluster(&s->cluster.topology, s->cluster.folder, ret);
     }

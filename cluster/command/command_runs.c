@@ -3,6 +3,7 @@
 #include "cluster/command/command.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/recording.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/disk_budget.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
@@ -254,7 +255,7 @@ static int trim(const struct options *o, struct cluster *c)
 {
     struct disk_budget_state state;
     char text[2 * DISK_BUDGET_WHY_LEN];
-    TRY(workdir_cluster(o->cluster, c));
+    TRY(context_cluster(o->cluster, c));
     TRY(trim_cluster(c));
 
     disk_budget_look(c, &state);

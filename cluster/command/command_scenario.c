@@ -12,6 +12,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/table.h"
@@ -421,7 +422,7 @@ static int apply_target(const struct options *o, const struct scenario_all *all,
         return scenario_aim(all, s, target, topology);
     }
 
-    outcome_need(workdir_cluster(o->cluster, &cluster));
+    outcome_need(context_cluster(o->cluster, &cluster));
     workdir_path(&cluster, path, sizeof path, "topology.yaml");
     return scenario_aim(all, s, target, path);
 }
@@ -493,7 +494,7 @@ static int run_scenarios(const char *word, const struct options *o, struct scena
     (void)options_choice("profile", profile, COMMAND_PROFILES);
     outcome_need(workdir_find(&h));
     if (!here && !simulated) {
-        outcome_need(workdir_none_up(&h, "rehome down      or run it --here, in that cluster"));
+        outcome_need(context_none_up(&h, "rehome down      or run it --here, in that cluster"));
     }
 
     verdict_output_prepare(report, junit);
@@ -509,7 +510,7 @@ static const struct topology *site_here(const struct options *o)
     static struct cluster cluster;
     static struct topology site;
     struct operator_client *client = NULL;
-    outcome_need(workdir_cluster(o->cluster, &cluster));
+    outcome_need(context_cluster(o->cluster, &cluster));
     outcome_need(operator_open(&cluster, &client));
 
     membership_topology(client, &cluster, &site);

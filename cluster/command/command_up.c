@@ -1,5 +1,4 @@
 /* up, down: start and stop a cluster. */
-#include "cluster/chaos/runner/scenario_run.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/judge_print.h"
 #include "cluster/command/command.h"
@@ -8,6 +7,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/host/rootless.h"
@@ -19,6 +19,7 @@
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/name.h"
 #include "node/config/topology_raw.h"
 #include "node/runtime/os/loop.h"
 
@@ -41,6 +42,7 @@ static struct cluster_run_options read_options(const struct options *o)
                                     .backend = backend_word,
                                     .place = place,
                                     .cluster = o->cluster,
+                                    .starter = o->cluster != NULL ? CONTEXT_UP_BESIDE : CONTEXT_UP,
                                     .page = &page,
                                     .lan = lan,
                                     .disks = disks,
@@ -149,6 +151,20 @@ static int again_text(const char *cluster, bool bare, char ret[ADVICE_MAX])
     return OUTCOME_DONE;
 }
 
+/* The same cluster without privileges. */
+static void instead_text(const char *cluster, char ret[ADVICE_MAX])
+{
+    snprintf(ret, ADVICE_MAX, "rehome up --backend local");
+    for (const struct option_row *row = command_up_spec.rows; row->name != NULL; row++) {
+        if (shapes_topology(row) && *row->text != NULL) {
+            (void)add_option(ret, row->name, *row->text);
+        }
+    }
+    if (cluster != NULL) {
+        (void)add_option(ret, "cluster", cluster);
+    }
+}
+
 /* The node to suggest for `rehome kill`: the first subscriber that phones register with. */
 static const char *worth_killing(const struct topology *t)
 {
@@ -174,24 +190,30 @@ int command_up(const struct options *o, struct view *s)
 {
     static char again[ADVICE_MAX];
     static char bare[ADVICE_MAX];
+    static char instead[ADVICE_MAX];
     struct cluster *c = &s->cluster;
     struct workdir workdir;
     const struct backend *backend = NULL;
+    outcome_need(workdir_find(&workdir));
+    if (o->cluster != NULL && name_folder_problem(o->cluster) == NULL) {
+        outcome_need(context_name(&workdir, o->cluster)); /* before anything else can fail */
+    }
+
     struct cluster_run_options r = read_options(o);
     r.again = again;
     r.bare = bare;
+    r.instead = instead;
 
     outcome_need(again_text(o->cluster, false, again));
     outcome_need(again_text(NULL, true, bare));
+    instead_text(o->cluster, instead);
     outcome_need(backend_named(backend_word, &backend));
     (void)options_choice("profile", profile, COMMAND_PROFILES);
-    outcome_need(workdir_find(&workdir));
-    if (o->cluster == NULL) {
-        outcome_need(workdir_none_up(&workdir, "rehome status      rehome down"));
-    }
 
     r.changes = json_array();
-    outcome_need(cluster_run_up(&workdir, &r, c));
+    const int code = cluster_run_up(&workdir, &r, c);
+    context_settle(&workdir);
+    outcome_need(code);
 
     struct settings settings;
     char room[ADDRESS_URL_LEN];
@@ -294,12 +316,14 @@ static void print_down(const struct options *o, const struct cluster *c, bool ra
 
     outcome_progress("cluster '%s' is %s, its state is %s", c->name, ran ? "down" : "down already",
                      destroy ? "gone" : "kept");
-    if (!scenario_run_owns(c)) {
+    if (!ran && o->cluster == NULL) {
+        context_mention_running(&c->workdir);
+    }
+    if (!context_is_temporary(c->name, c->again)) {
         outcome_advice(destroy ? "again:" : "undo:", label_filled_or(c->again, "rehome up"));
     } else if (!destroy) {
         char next[ADVICE_MAX];
-        snprintf(next, sizeof next, "rehome down --cluster %s --destroy", c->name);
-        outcome_advice("next:", next);
+        outcome_advice("next:", advice_aimed_at(c->name, "rehome down --destroy", next));
     }
 }
 
@@ -345,8 +369,11 @@ int command_down(const struct options *o, struct view *s)
     outcome_need(workdir_find(&workdir));
     cluster_run_sweep(&workdir);
 
+    char abandoned[NAME_LEN];
+    const bool clears = o->cluster == NULL && context_abandoned(&workdir, destroy, abandoned);
+
     /* A cluster with damaged state files is stopped all the same; the error is returned last. */
-    int load_code = workdir_choose(o->cluster, c);
+    int load_code = context_choose(clears ? abandoned : o->cluster, c);
     if (load_code == OUTCOME_DONE) {
         load_code = rootless_join(c);
     }
@@ -356,7 +383,7 @@ int command_down(const struct options *o, struct view *s)
         outcome_need(cluster_down_check(c, destroy)); /* a refusal must not end the run */
     }
     if (destroy && o->cluster == NULL) {
-        outcome_need(workdir_check_meant(c));
+        outcome_need(context_check_destroy(c));
     }
 
     bool ran = workdir_running(&c->workdir, c->name);

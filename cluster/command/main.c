@@ -1,5 +1,6 @@
 #include "cluster/command/command.h"
 #include "cluster/command/explain.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
@@ -196,6 +197,15 @@ static int help(char *word_or_null)
     UNREACHABLE("options_parse exits after --help");
 }
 
+static bool asks_for_help(char *const *words)
+{
+    bool asks = false;
+    for (; *words != NULL; words++) {
+        asks = asks || strcmp(*words, "--help") == 0 || strcmp(*words, "-h") == 0;
+    }
+    return asks;
+}
+
 int main(int argc, char **argv)
 {
     std_fds_hold();
@@ -221,6 +231,11 @@ int main(int argc, char **argv)
     const struct entry *command = command_named(word);
     if (command == NULL) {
         return refuse_command(word, argv[2]);
+    }
+
+    /* Already a wrong option ends an `up` that was meant for another cluster. */
+    if (command->run == command_up && !asks_for_help(argv + 2)) {
+        context_doubt();
     }
 
     struct options o;

@@ -123,7 +123,13 @@ json_t *status_json_gone(const struct view *s, const struct faults *faults)
 
 json_t *status_json_dead_disks(const struct view *s)
 {
-    return s->past == NULL ? unexpected_exits_disks_json(&s->cluster) : json_array();
+    json_t *list = s->past == NULL ? unexpected_exits_disks_json(&s->cluster) : json_array();
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        char aimed[ADVICE_MAX];
+        json_t *undo = json_object_get(json_array_get(list, i), "undo");
+        json_string_set(undo, advice_aimed(json_string_value(undo), aimed));
+    }
+    return list;
 }
 
 static json_t *disk_json(const struct view *s)

@@ -42,7 +42,9 @@ static void gather(const struct options_spec *spec, struct options *o, struct op
         uint32_t lack;
         struct option_row row;
     } shared[] = {
-        {OPTIONS_CLUSTER, {"cluster", 0, "NAME", "which cluster, if several", NULL, &o->cluster}},
+        {OPTIONS_CLUSTER,
+         {"cluster", 0, "NAME", "which cluster (default: that of the last `up`)", NULL,
+          &o->cluster}},
         {OPTIONS_JSON, {"json", 0, NULL, "one JSON object on stdout", &o->json, NULL}},
         {OPTIONS_NO_WAIT,
          {"no-wait", 0, NULL, "return at once, not when it is done", &o->no_wait, NULL}},

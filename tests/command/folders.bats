@@ -141,15 +141,3 @@ folder_of() { echo "$cluster/proc/$1"; }
     run -65 up --calls-per-second 0
     [[ "$output" == *"lies inside it, at $cluster/proc/pga/pga"* ]]
 }
-
-@test "a second down --destroy does not go on to another cluster" {
-    up --calls-per-second 0 --quiet
-    stop
-    up --calls-per-second 0 --cluster other --quiet
-    rehome down --destroy --no-report --quiet
-
-    run -64 rehome down --destroy
-    [ -e "$cluster/marks.json" ]
-    eval "${output##*next:}"
-    [ ! -e "$cluster" ]
-}

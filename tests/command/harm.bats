@@ -161,7 +161,7 @@ leave() {
 @test "a pasted undo leads to the state before, in the cluster that was meant" {
     up
     run -0 rehome up --topology small --calls-per-second 0 --cluster "it's b"
-    touch -d '1 hour' "$cluster/cluster.json" # without --cluster, a command now takes `small`
+    up --cluster small || true # it is up already, but a command without --cluster now takes it
     type_in undo:
     run -69 rehome status --cluster "it's b"
     [[ "$output" == *"next:  rehome up --topology small --calls-per-second 0 --cluster 'it'"* ]]

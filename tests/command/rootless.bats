@@ -272,7 +272,7 @@ END
 @test "where user namespaces are forbidden, the error says so and its commands work" {
     forbid_user_namespaces
     run -77 up --cluster "by sudo"
-    [[ "$output" == *"forbids user namespaces"*"rehome up --backend local" ]]
+    [[ "$output" == *"forbids user namespaces"*"rehome up --backend local --topology "*" --cluster 'by sudo'" ]]
     [ ! -e "$REHOME_HOME" ]
     follow_advice
     as_root down --cluster "by sudo" --destroy --no-report

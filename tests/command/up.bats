@@ -147,7 +147,7 @@ signal.pause()" 3>&-)
     echo "$output"
     [ "$status" = 73 ]
     [[ "${lines[0]}" == "rehome: port 9000 is taken at every address"* ]]
-    [[ "${lines[1]}" == *"ss -ltunp 'sport = :9000'"*"rehome up --backend netns" ]]
+    [[ "${lines[1]}" == *"ss -ltunp 'sport = :9000'"*"rehome up --topology small --backend netns" ]]
     [ ! -e "$REHOME_HOME/clusters/small" ]
     nothing_runs
 }

@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/judge/recording/recording.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/terminal/text.h"
@@ -88,6 +89,7 @@ static int publish(struct companions *c, json_t *status)
     snprintf(path, sizeof path, "%s/" STATUS_FILE, c->folder);
     TRY(out_file_end(&file, path));
     owner_give(c->folder);
+    TRY(set_path(c, CONTEXT_OF_RUN, c->cluster->folder));
     return set_path(c, "REHOME_STATUS", path);
 }
 

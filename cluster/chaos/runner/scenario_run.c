@@ -16,6 +16,7 @@
 #include "cluster/lab/breaking/narrate.h"
 #include "cluster/lab/fault/network.h"
 #include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/out_file.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/lab/host/privileges.h"
@@ -65,12 +66,6 @@ struct run {
 void scenario_run_cluster(int pid, char ret[NAME_LEN])
 {
     snprintf(ret, NAME_LEN, CLUSTER_PREFIX "%d", pid);
-}
-
-bool scenario_run_owns(const struct cluster *c)
-{
-    return strncmp(c->name, CLUSTER_PREFIX, strlen(CLUSTER_PREFIX)) == 0 &&
-           strcmp(c->again, "rehome up") == 0;
 }
 
 bool scenario_run_has_disks(const struct backend *b)
@@ -129,7 +124,11 @@ static int take_lock(struct run *r)
 
 static int start_here(struct run *r)
 {
-    TRY(workdir_cluster(r->options->cluster, &r->cluster));
+    TRY(context_cluster(r->options->cluster, &r->cluster));
+    if (!workdir_running(r->workdir, r->cluster.name)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome up", "cluster '%s' is down",
+                             r->cluster.name);
+    }
     TRY(take_lock(r)); /* scenario_run releases the lock and the client */
 
     /* The verdict needs the call records, so do not play a whole run in vain. */

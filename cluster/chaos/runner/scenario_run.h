@@ -32,8 +32,6 @@ struct scenario_run_options {
 
 /* The name of the private cluster that the process `pid` starts. */
 void scenario_run_cluster(int pid, char ret[NAME_LEN]);
-/* Whether a run made the cluster for itself, so that no `up` starts it again. */
-bool scenario_run_owns(const struct cluster *c);
 /* Whether this user can give servers their own disks on this machine. */
 bool scenario_run_has_disks(const struct backend *b);
 /* Stop the fleets before the run is judged. On a graceful exit a fleet logs the call legs that

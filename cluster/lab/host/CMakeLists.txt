@@ -8,6 +8,7 @@ rehome_library(host
         build_id.c
         clocks.c
         bundled_files.c
+        context.c
         controller_wait.c
         deploy.c
         descendants.c

@@ -2,6 +2,7 @@
 
 #include "cluster/lab/host/loopback.h"
 #include "cluster/lab/host/proc_local.h"
+#include "cluster/terminal/text.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -34,11 +35,11 @@ static enum err enter_nothing(const struct cluster *c, struct proc_id id)
 
 /* Port numbers identify the links and cannot be changed, so the only way around a taken port is a
  * network of the cluster's own. */
-static int port_is_taken(const char *port)
+static int port_is_taken(const struct cluster *c, const char *port)
 {
-    char next[160];
-    snprintf(next, sizeof next,
-             "ss -ltunp 'sport = :%s'  # shows its owner; or: rehome up --backend netns", port);
+    char next[ADVICE_MAX] = "";
+    text_add(next, sizeof next,
+             "ss -ltunp 'sport = :%s'  # shows its owner; or: %s --backend netns", port, c->again);
     return outcome_error(OUTCOME_EXISTS, next,
                          "port %s is taken at every address, by a program that is not rehome",
                          port);
@@ -82,7 +83,7 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
                              "'%s' is not a block of addresses", wanted);
     }
     if (err != ERR_OK && strncmp(taken, LOOPBACK_EVERYWHERE, strlen(LOOPBACK_EVERYWHERE)) == 0) {
-        return port_is_taken(taken + strlen(LOOPBACK_EVERYWHERE));
+        return port_is_taken(c, taken + strlen(LOOPBACK_EVERYWHERE));
     }
     if (err != ERR_OK) {
         return block_is_taken(wanted, taken);

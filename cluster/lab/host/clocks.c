@@ -353,8 +353,9 @@ int clocks_measure(const struct cluster *c, struct proc_id one_or_none, bool qui
         if (!clocks_add(&clocks, &one)) {
             outcome_progress(
                 "machines were started %d times, and no more clocks are kept: what %s records from "
-                "now on may have a wrong time; start again: rehome down --destroy",
+                "now on may have a wrong time",
                 CLOCKS_MAX, name);
+            outcome_advice("to start again:", "rehome down --destroy");
             continue;
         }
         TRY(note_drift(c, name, clocks_of(&clocks, name, one.boot_us)->boot_us, &one));

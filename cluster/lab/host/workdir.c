@@ -2,14 +2,12 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/old_peer.h"
 #include "cluster/lab/host/owner.h"
-#include "cluster/lab/host/rootless.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
-#include "cluster/web/live/settings.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/config/topology_file.h"
 #include "node/runtime/os/whole_file.h"
@@ -31,7 +29,6 @@
 
 #define HASH_LEN  17
 #define MIB       (INT64_C(1) << 20)
-#define SPARED    "spared" /* see workdir_check_meant */
 #define DESTROYED ".destroyed"
 
 static int path_too_long(void)
@@ -205,7 +202,7 @@ static struct workdir_names names_in(const char *path)
     return names;
 }
 
-static struct workdir_names clusters(const struct workdir *h)
+static struct workdir_names folders(const struct workdir *h)
 {
     char path[WORKDIR_PATH_MAX];
     snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
@@ -231,21 +228,76 @@ static void copy_string(const json_t *object, const char *key, const char *other
     snprintf(ret, size, "%s", text != NULL ? text : otherwise);
 }
 
+/* false: there is certainly no such file in the cluster's folder. */
+static bool may_have(const struct workdir *h, const char *name, const char *file)
+{
+    char folder[WORKDIR_PATH_MAX];
+    char path[WORKDIR_PATH_MAX + NAME_LEN];
+    folder_of(h, name, folder, sizeof folder);
+    snprintf(path, sizeof path, "%s/%s", folder, file);
+    return access(path, F_OK) == 0 || (errno != ENOENT && errno != ENOTDIR);
+}
+
+bool workdir_has(const struct workdir *h, const char *name)
+{
+    return name[0] != '\0' && (may_have(h, name, "cluster.json") || may_have(h, name, "proc"));
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(a, b);
+}
+
+struct workdir_names workdir_clusters(const struct workdir *h)
+{
+    struct workdir_names all = folders(h);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < all.n; i++) {
+        if (workdir_has(h, all.at[i])) {
+            memmove(all.at[n++], all.at[i], NAME_LEN);
+        }
+    }
+
+    all.n = n;
+    if (n > 1) {
+        qsort(all.at, n, sizeof *all.at, by_name);
+    }
+    return all;
+}
+
+/* The content of cluster.json; NULL if it cannot be read. */
+static json_t *saved_json(const struct workdir *h, const char *name)
+{
+    char folder[WORKDIR_PATH_MAX];
+    char path[WORKDIR_PATH_MAX + 16];
+    folder_of(h, name, folder, sizeof folder);
+    snprintf(path, sizeof path, "%s/cluster.json", folder);
+    return json_load_file(path, 0, NULL);
+}
+
+bool workdir_is_copy(const struct workdir *h, const char *name, char ret_original[NAME_LEN])
+{
+    json_t *root = saved_json(h, name);
+    copy_string(root, "name", name, ret_original, NAME_LEN);
+    json_decref(root);
+    return strcmp(ret_original, name) != 0 && workdir_has(h, ret_original);
+}
+
 bool workdir_running(const struct workdir *h, const char *name)
 {
     struct cluster c = {.workdir = *h};
-    char path[WORKDIR_PATH_MAX];
+    char original[NAME_LEN];
     bool alive = false;
 
     folder_of(h, name, c.folder, sizeof c.folder);
-    workdir_path(&c, path, sizeof path, "cluster.json");
-    json_t *root = json_load_file(path, 0, NULL);
+    json_t *root = saved_json(h, name);
     bool up = json_is_true(json_object_get(root, "up"));
     copy_string(root, "backend", "", c.backend, sizeof c.backend);
     json_decref(root);
 
+    /* Asking the machines of every cluster would take too long. */
     if (backend_of(&c)->away) {
-        return up; /* asking the machines of every cluster would take too long */
+        return up && !workdir_is_copy(h, name, original);
     }
 
     struct workdir_names procs = workdir_procs(&c);
@@ -257,46 +309,45 @@ bool workdir_running(const struct workdir *h, const char *name)
     return alive;
 }
 
-bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN])
+/* In a copied or renamed folder, the saved command starts the original. If it has --cluster, that
+ * is its last option. */
+static void read_again(const json_t *root, const char *name, char ret[ADVICE_MAX])
 {
-    struct workdir_names all = clusters(h);
-    bool found = false;
-    for (uint32_t i = 0; i < all.n && !found; i++) {
-        found = workdir_running(h, all.at[i]);
-        memcpy(ret_name, all.at[i], NAME_LEN);
+    char saved_as[NAME_LEN];
+    copy_string(root, "again", "rehome up", ret, ADVICE_MAX);
+    copy_string(root, "name", name, saved_as, sizeof saved_as);
+    if (strcmp(saved_as, name) == 0) {
+        return;
     }
-    free(all.at);
-    return found;
+
+    char option[8 * NAME_LEN] = " --cluster";
+    (void)advice_add(option, sizeof option, saved_as);
+    const size_t before = strlen(ret) - min(strlen(ret), strlen(option));
+    if (strcmp(ret + before, option) == 0) {
+        ret[before] = '\0';
+    }
+    (void)(advice_add(ret, ADVICE_MAX, "--cluster") && advice_add(ret, ADVICE_MAX, name));
+}
+
+void workdir_again(const struct workdir *h, const char *name, char ret[ADVICE_MAX])
+{
+    json_t *root = saved_json(h, name);
+    read_again(root, name, ret);
+    json_decref(root);
 }
 
 bool workdir_started_by(const struct workdir *h, const char *again, char ret_name[NAME_LEN])
 {
-    struct workdir_names all = clusters(h);
+    struct workdir_names all = workdir_clusters(h);
     bool found = false;
     for (uint32_t i = 0; i < all.n && !found; i++) {
-        char folder[WORKDIR_PATH_MAX];
-        char path[WORKDIR_PATH_MAX + 16];
-        folder_of(h, all.at[i], folder, sizeof folder);
-        snprintf(path, sizeof path, "%s/cluster.json", folder);
-
-        json_t *root = json_load_file(path, 0, NULL);
-        const char *command = json_string_value(json_object_get(root, "again"));
-        found = command != NULL && strcmp(command, again) == 0;
-        json_decref(root);
+        char command[ADVICE_MAX];
+        workdir_again(h, all.at[i], command);
+        found = strcmp(command, again) == 0;
         memcpy(ret_name, all.at[i], NAME_LEN);
     }
     free(all.at);
     return found;
-}
-
-static time_t last_used(const struct workdir *h, const char *name)
-{
-    char folder[WORKDIR_PATH_MAX];
-    char path[WORKDIR_PATH_MAX + 16];
-    struct stat st;
-    folder_of(h, name, folder, sizeof folder);
-    snprintf(path, sizeof path, "%s/cluster.json", folder);
-    return stat(path, &st) == 0 ? st.st_mtime : 0;
 }
 
 /* Only the cluster's owner, or root, can read its keys and signal its processes. */
@@ -313,7 +364,7 @@ static int check_owner(const struct cluster *c)
 
 static int check_exists(const struct workdir *h, const char *name)
 {
-    struct workdir_names all = clusters(h);
+    struct workdir_names all = folders(h);
     struct nearest near = nearest_to(name);
     for (uint32_t i = 0; i < all.n; i++) {
         nearest_offer(&near, all.at[i]);
@@ -338,6 +389,15 @@ static void start_as_kept(struct cluster *c)
     workdir_path(c, path, sizeof path, "topology.yaml");
     snprintf(c->again, sizeof c->again, "rehome up --topology");
     (void)advice_add(c->again, sizeof c->again, path);
+    text_add(c->again, sizeof c->again, " --cluster"); /* a copy's topology has another name */
+    (void)advice_add(c->again, sizeof c->again, c->name);
+}
+
+static uint64_t saved_hash(const json_t *root)
+{
+    char hash[HASH_LEN];
+    copy_string(root, "topology", "0", hash, sizeof hash);
+    return strtoull(hash, NULL, 16);
 }
 
 int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
@@ -371,16 +431,13 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     copy_string(root, "private_block", block, ret->private_block, sizeof ret->private_block);
     copy_string(root, "lan", "", ret->lan, sizeof ret->lan);
     copy_string(root, "backend", "local", ret->backend, sizeof ret->backend);
-    copy_string(root, "again", "rehome up", ret->again, sizeof ret->again);
+    read_again(root, name, ret->again);
     ret->up = json_is_true(json_object_get(root, "up"));
     ret->disks = json_is_true(json_object_get(root, "disks"));
     ret->began_us = json_integer_value(json_object_get(root, "began_us"));
     ret->clock = json_integer_value(json_object_get(root, "clock"));
     ret->wall_us = json_integer_value(json_object_get(root, "wall_us"));
-
-    char hash[HASH_LEN];
-    copy_string(root, "topology", "0", hash, sizeof hash);
-    ret->started_hash = strtoull(hash, NULL, 16);
+    ret->started_hash = saved_hash(root);
 
     workdir_path(ret, path, sizeof path, "topology.yaml");
     enum err err = topology_file_load(path, stderr, &ret->topology);
@@ -398,9 +455,7 @@ bool workdir_started_otherwise(const struct cluster *c, const struct topology *t
 
 int workdir_check_still_up(const struct cluster *c)
 {
-    char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, "cluster.json");
-    json_t *root = json_load_file(path, 0, NULL);
+    json_t *root = saved_json(&c->workdir, c->name);
     bool same = json_is_true(json_object_get(root, "up")) &&
                 json_integer_value(json_object_get(root, "began_us")) == c->began_us;
     json_decref(root);
@@ -412,85 +467,16 @@ int workdir_check_still_up(const struct cluster *c)
     return OUTCOME_DONE;
 }
 
-/* Report an unreadable folder, which would otherwise look like one without clusters. */
-static int check_readable(const struct workdir *h)
+bool workdir_was_rebuilt(const struct cluster *c)
 {
-    char path[WORKDIR_PATH_MAX];
-    snprintf(path, sizeof path, "%.*s/clusters", WORKDIR_PATH_MAX / 2 + 8, h->root);
-    if (access(path, R_OK | X_OK) != 0 && errno != ENOENT) {
-        return outcome_error(OUTCOME_PRIVILEGES, "run as its owner, or set REHOME_HOME",
-                             "cannot read %s: %s", path, strerror(errno));
-    }
-    return OUTCOME_DONE;
-}
+    char backend[NAME_LEN];
+    json_t *root = saved_json(&c->workdir, c->name);
+    copy_string(root, "backend", c->backend, backend, sizeof backend);
 
-/* A command from a live page acts only on the life of the cluster that the page shows. */
-static int check_life_of_page(const struct cluster *c)
-{
-    const char *life = getenv(SETTINGS_LIFE);
-    if (life != NULL && strtoll(life, NULL, 10) != c->began_us) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome open",
-                             "cluster '%s' was restarted since this page was opened", c->name);
-    }
-    return OUTCOME_DONE;
-}
-
-void workdir_advise_on(const struct cluster *c, bool named)
-{
-    struct workdir_names all = clusters(&c->workdir);
-    bool has_others = false;
-    for (uint32_t i = 0; i < all.n; i++) {
-        has_others = has_others || strcmp(all.at[i], c->name) != 0;
-    }
-    free(all.at);
-
-    advice_about(named && has_others ? c->name : NULL, c->again);
-}
-
-int workdir_choose(const char *name_or_null, struct cluster *ret)
-{
-    struct workdir h;
-    TRY(workdir_find(&h));
-    TRY(check_readable(&h));
-    if (name_or_null != NULL) {
-        advice_about(name_or_null, "");
-        TRY(workdir_load(&h, name_or_null, ret));
-        workdir_advise_on(ret, true);
-        return check_life_of_page(ret);
-    }
-
-    /* Prefer a running cluster; among equals, the one that was used last. */
-    const char *best = NULL;
-    bool best_runs = false;
-    struct workdir_names all = clusters(&h);
-    for (uint32_t i = 0; i < all.n; i++) {
-        const char *name = all.at[i];
-        bool runs = workdir_running(&h, name);
-        if (last_used(&h, name) == 0 || (best_runs && !runs)) {
-            continue;
-        }
-        if (best == NULL || (runs && !best_runs) || last_used(&h, name) > last_used(&h, best)) {
-            best = name;
-            best_runs = runs;
-        }
-    }
-
-    int code = OUTCOME_DONE;
-    if (best != NULL) {
-        code = workdir_load(&h, best, ret);
-        advice_about(NULL, ret->again);
-    } else {
-        code = outcome_error(OUTCOME_UNREACHABLE, "rehome up", "there is no cluster in %s", h.root);
-    }
-    free(all.at);
-    return code;
-}
-
-int workdir_cluster(const char *name_or_null, struct cluster *ret)
-{
-    TRY(workdir_choose(name_or_null, ret));
-    TRY(old_peer_check_cluster(ret));
-    return rootless_join(ret);
+    const bool differs =
+        root != NULL && (saved_hash(root) != c->started_hash || strcmp(backend, c->backend) != 0);
+    json_decref(root);
+    return differs;
 }
 
 int workdir_save(const struct cluster *c, bool up)
@@ -517,11 +503,6 @@ int workdir_save(const struct cluster *c, bool up)
     free(text);
     if (err != ERR_OK) {
         return outcome_errno(OUTCOME_EXISTS, errno, "cannot write %s", path);
-    }
-
-    if (up) {
-        workdir_path(c, path, sizeof path, SPARED);
-        (void)unlink(path);
     }
     return OUTCOME_DONE;
 }
@@ -561,32 +542,6 @@ void workdir_remove(const char *path)
 }
 
 /* Rename the folder first, atomically, so that no later `up` can start from half-removed state. */
-int workdir_check_meant(const struct cluster *c)
-{
-    char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, SPARED);
-    if (access(path, F_OK) == 0) {
-        char next[ADVICE_MAX] = "rehome down --destroy --cluster";
-        (void)advice_add(next, sizeof next, c->name);
-        return outcome_error(OUTCOME_USAGE, next,
-                             "the last `down --destroy` was for another cluster than '%s', so name "
-                             "this one if you mean it. Nothing was changed",
-                             c->name);
-    }
-
-    struct workdir_names all = clusters(&c->workdir);
-    for (uint32_t i = 0; i < all.n; i++) {
-        char folder[WORKDIR_PATH_MAX - sizeof SPARED];
-        folder_of(&c->workdir, all.at[i], folder, sizeof folder);
-        snprintf(path, sizeof path, "%s/" SPARED, folder);
-        if (strcmp(all.at[i], c->name) != 0) {
-            err_ignore(workdir_write(path, "", 0), "a destroy must work on a full disk");
-        }
-    }
-    free(all.at);
-    return OUTCOME_DONE;
-}
-
 int workdir_destroy(const struct cluster *c)
 {
     char next[ADVICE_MAX] = "rm -r";
@@ -632,29 +587,35 @@ static void sweep_destroyed(const struct workdir *h)
     closedir(dir);
 }
 
+/* A user may keep copies in a folder of their own, such as clusters/backups. */
+static bool holds_clusters(const char *folder)
+{
+    struct workdir_names inside = names_in(folder);
+    bool found = false;
+    for (uint32_t i = 0; i < inside.n && !found; i++) {
+        char path[WORKDIR_PATH_MAX + NAME_LEN + 16];
+        snprintf(path, sizeof path, "%s/%s/cluster.json", folder, inside.at[i]);
+        found = access(path, F_OK) == 0;
+    }
+    free(inside.at);
+    return found;
+}
+
 void workdir_sweep(const struct workdir *h)
 {
     sweep_destroyed(h);
 
-    struct workdir_names names = clusters(h);
+    struct workdir_names names = folders(h);
     for (uint32_t i = 0; i < names.n; i++) {
         struct cluster half = {.workdir = *h};
         char json[WORKDIR_PATH_MAX], proc[WORKDIR_PATH_MAX];
         folder_of(h, names.at[i], half.folder, sizeof half.folder);
         workdir_path(&half, json, sizeof json, "cluster.json");
         workdir_path(&half, proc, sizeof proc, "proc");
-        if (access(json, F_OK) != 0 && errno == ENOENT && access(proc, F_OK) != 0) {
+        if (access(json, F_OK) != 0 && errno == ENOENT && access(proc, F_OK) != 0 &&
+            !holds_clusters(half.folder)) {
             workdir_remove(half.folder);
         }
     }
     free(names.at);
-}
-
-int workdir_none_up(const struct workdir *h, const char *next)
-{
-    char name[NAME_LEN];
-    if (workdir_running_one(h, name)) {
-        return outcome_error(OUTCOME_EXISTS, next, "cluster '%s' is up already", name);
-    }
-    return OUTCOME_DONE;
 }

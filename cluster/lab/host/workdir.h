@@ -1,4 +1,4 @@
-/* workdir: the folder that holds all the command's state ($REHOME_HOME), and the choice of cluster.
+/* workdir: the folder that holds all the command's state ($REHOME_HOME).
  *
  *     clusters/NAME/cluster.json      backend, addresses, state; written by up and down
  *                  topology.yaml      the effective topology
@@ -15,6 +15,7 @@
  *                  keys/              CURVE keys, 0600
  *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
  *                  ssh/               how its machines are reached, if it has some
+ *     context, context.doubt          which cluster a command means (context.h)
  *     runs/ID/                        a recorded run; runs/latest points to the newest
  *     impact/KEY/                     the last `rehome impact` of a site
  *     reports/ID.html                 the report of a run whose own folder is read-only */
@@ -90,18 +91,17 @@ struct workdir_names workdir_procs(const struct cluster *c);
 /* Whether any process of the cluster is alive; on other machines, whether the cluster has not been
  * taken down. */
 bool workdir_running(const struct workdir *h, const char *name);
-/* The name of a running cluster, in ret_name; false if no cluster is running. */
-bool workdir_running_one(const struct workdir *h, char ret_name[NAME_LEN]);
-/* The same for a kept cluster that was started by this command. */
+/* Whether there is such a cluster. A stray file, or the empty folder of a failed `up`, is none. */
+bool workdir_has(const struct workdir *h, const char *name);
+/* The names of all clusters, sorted; the caller frees `at`. */
+struct workdir_names workdir_clusters(const struct workdir *h);
+/* Whether the folder was copied from that of a cluster which is still there, and not used since. */
+bool workdir_is_copy(const struct workdir *h, const char *name, char ret_original[NAME_LEN]);
+/* The command that starts the cluster as it was last started; `rehome up` if that is unknown. */
+void workdir_again(const struct workdir *h, const char *name, char ret[ADVICE_MAX]);
+/* The name of a kept cluster that was started by this command; false if there is none. */
 bool workdir_started_by(const struct workdir *h, const char *again, char ret_name[NAME_LEN]);
 
-/* Load the cluster that a command means: the one named, else the one that runs, else the one that
- * was used last. Prints any error and returns an exit code. */
-MUST_CHECK int workdir_choose(const char *name_or_null, struct cluster *ret);
-/* The same, and enter the cluster's user namespace if it has one (rootless.h). */
-MUST_CHECK int workdir_cluster(const char *name_or_null, struct cluster *ret);
-/* Aim all later advice at this cluster (advice.h). `named`: the user chose it with --cluster. */
-void workdir_advise_on(const struct cluster *c, bool named);
 /* Load a cluster by name; OUTCOME_USAGE with the nearest name if there is none. If its files are
  * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is still valid. `*ret` must be zeroed or
  * loaded; the caller releases its topology. */
@@ -109,6 +109,8 @@ MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cl
 /* Check that a cluster that was up when it was loaded has not been taken down since; prints an
  * error if it has. */
 MUST_CHECK int workdir_check_still_up(const struct cluster *c);
+/* Whether it was started with another topology or backend since it was loaded. */
+bool workdir_was_rebuilt(const struct cluster *c);
 MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 /* Whether the last start of the cluster is known to have had another topology than this one. */
 bool workdir_started_otherwise(const struct cluster *c, const struct topology *topology);
@@ -121,13 +123,7 @@ void workdir_sweep(const struct workdir *h);
 int64_t workdir_age_ms(const char *path);
 /* Remove a folder and all in it that can be removed. */
 void workdir_remove(const char *path);
-/* Call before a cluster is destroyed that the user has not named. A second `down --destroy` would
- * choose the next cluster, so from now on the others are refused, until their next `up`. Prints any
- * error. */
-MUST_CHECK int workdir_check_meant(const struct cluster *c);
 /* Remove the state of a cluster; prints an error if some of it cannot be removed. */
 MUST_CHECK int workdir_destroy(const struct cluster *c);
-/* Check that no cluster is up in this workdir; if one is, print an error with the advice `next`. */
-MUST_CHECK int workdir_none_up(const struct workdir *h, const char *next);
 
 #endif

@@ -396,9 +396,7 @@ static int read_all(const struct workdir *h, const struct cluster_run_options *o
     snprintf(c->backend, sizeof c->backend, "%s", backend->word);
     snprintf(c->again, sizeof c->again, "%s",
              options->again != NULL ? options->again : "rehome up");
-    if (options->again != NULL) {
-        workdir_advise_on(c, options->cluster != NULL);
-    }
+    TRY(context_start(c, options->starter));
 
     c->disks = options->disks;
     if (options->lan != NULL) {

@@ -4,6 +4,7 @@
 
 #include "cluster/lab/host/address.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/lifecycle/cluster_down.h"
 #include "cluster/lab/operator/status_poll.h"
 #include "node/config/topology_file.h"
@@ -18,6 +19,7 @@ struct cluster_run_options {
     const char *again;   /* the command that restarts it the same way; NULL: `rehome up` */
     const char *instead; /* suggested if the user may not use the backend; NULL: `up` on local */
     const char *bare;    /* `again` without the options that choose or change the topology */
+    enum context_starter starter;
     struct topology_change change;
     json_t *changes; /* an array that gets the differences from the kept cluster; may be NULL */
     const struct address_options *page; /* NULL: it has no live page */

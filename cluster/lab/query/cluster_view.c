@@ -3,6 +3,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/proc_remote.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/memory_text.h"
@@ -52,8 +53,22 @@ static int report_silence(const struct cluster *c)
                          "cluster '%s' is down: no process answers", c->name);
 }
 
+/* A copy of a cluster's folder has its addresses and keys. If `start` or `heal` ran one of the
+ * copy's processes, it would join the original. */
+static int check_apart(const struct cluster *c)
+{
+    char original[NAME_LEN];
+    if (workdir_is_copy(&c->workdir, c->name, original) && workdir_running(&c->workdir, original)) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome up",
+                             "cluster '%s' is down: it is a copy of '%s', which is up", c->name,
+                             original);
+    }
+    return OUTCOME_DONE;
+}
+
 static int ask(struct view *s, enum cluster_view_need need)
 {
+    TRY(check_apart(&s->cluster));
     TRY(operator_open(&s->cluster, &s->client));
 
     break_settle(&s->cluster);
@@ -83,7 +98,7 @@ int cluster_view_open(const struct options_spec *spec, const struct options *o,
     }
 
     if (need > CLUSTER_VIEW_NOTHING) {
-        TRY(workdir_cluster(o->cluster, &ret->cluster));
+        TRY(context_cluster(o->cluster, &ret->cluster));
     }
     if (spec->fits != NULL) {
         TRY(spec->fits(o, &ret->cluster));

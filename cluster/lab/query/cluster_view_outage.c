@@ -208,8 +208,12 @@ struct site_outage cluster_view_outage(struct view *v)
     site_state_init(s, &v->cluster.topology);
     fill(s, v);
 
-    const struct site_outage outage = site_outage_of(s);
+    struct site_outage outage = site_outage_of(s);
     site_state_deinit(s);
     free(s);
+
+    char aimed[ADVICE_MAX]; /* a cause may name its remedy */
+    snprintf(outage.text, sizeof outage.text, "%.*s", SITE_OUTAGE_LEN - 1,
+             advice_aimed(outage.text, aimed));
     return outage;
 }

@@ -8,6 +8,7 @@
 #include "cluster/lab/query/run_time.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/nearest.h"
+#include "node/base/stamp.h"
 #include "node/config/topology_file.h"
 
 #include <dirent.h>
@@ -286,4 +287,54 @@ int recorded_run_folder(const char *word_or_null, char *ret_folder, size_t size)
         *strrchr(ret_folder, '/') = '\0';
     }
     return OUTCOME_DONE;
+}
+
+/* The name of such a run is STAMP-CLUSTER-PID, and all stamps have one length. */
+static bool is_of_cluster(const char *run, const char *cluster)
+{
+    char stamp[STAMP_LEN];
+    const size_t from = strlen(stamp_text(0, STAMP_NAME, stamp)) + 1;
+    const char *pid = strrchr(run, '-');
+    return pid != NULL && (size_t)(pid - run) == from + strlen(cluster) &&
+           strncmp(run + from, cluster, strlen(cluster)) == 0;
+}
+
+/* Two runs of one second differ only in the time of their files. */
+static int64_t age_of_run_ms(const char *runs, const char *run)
+{
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/%s/" RUNFILE_NAME, runs, run);
+    return workdir_age_ms(path);
+}
+
+static bool is_newer(const char *runs, const char *run, const char *than)
+{
+    const size_t stamp_length = strcspn(run, "Z");
+    const int order = strncmp(run, than, stamp_length);
+    return order != 0 ? order > 0 : age_of_run_ms(runs, run) < age_of_run_ms(runs, than);
+}
+
+int recorded_run_newest_of(const char *cluster, char *ret_folder, size_t size)
+{
+    struct workdir h;
+    char runs[WORKDIR_PATH_MAX + 8];
+    char newest[NAME_MAX + 1] = "";
+    TRY(workdir_find(&h));
+    snprintf(runs, sizeof runs, "%s/runs", h.root);
+
+    DIR *dir = opendir(runs);
+    for (struct dirent *e = dir != NULL ? readdir(dir) : NULL; e != NULL; e = readdir(dir)) {
+        if (is_of_cluster(e->d_name, cluster) && is_newer(runs, e->d_name, newest)) {
+            snprintf(newest, sizeof newest, "%s", e->d_name);
+        }
+    }
+    if (dir != NULL) {
+        closedir(dir);
+    }
+
+    if (newest[0] == '\0') {
+        return outcome_error(OUTCOME_USAGE, "rehome runs",
+                             "no cluster '%s' is up, and none has left a recorded run", cluster);
+    }
+    return recorded_run_folder(newest, ret_folder, size);
 }

@@ -37,6 +37,10 @@ void recorded_run_close(struct recorded_run **past);
 MUST_CHECK int recorded_run_moment(const struct recorded_run *past, const char *at_or_null,
                                    int64_t *ret_at_us);
 
+/* The folder of the newest run that `down`, `check` or `report` saved of this cluster. Prints any
+ * error (OUTCOME_USAGE). */
+MUST_CHECK int recorded_run_newest_of(const char *cluster, char *ret_folder, size_t size);
+
 /* The following functions print their errors: OUTCOME_DATA, OUTCOME_IO. */
 
 /* The exit code for the result of reading the run file. */

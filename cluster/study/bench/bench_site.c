@@ -1,5 +1,6 @@
 #include "cluster/study/bench/bench_site.h"
 
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/proc.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/terminal/memory_text.h"
@@ -105,7 +106,7 @@ struct bench_site *bench_site_up(const struct bench_site_size *size)
 
     bench_site_down();
     outcome_need(workdir_find(&workdir));
-    outcome_need(workdir_none_up(&workdir, "rehome down"));
+    outcome_need(context_none_up(&workdir, "rehome down"));
     outcome_need(workdir_make_folder(workdir.root));
 
     snprintf(name, sizeof name, "bench-%d", (int)getpid());

@@ -5,6 +5,7 @@
 #include "cluster/judge/figures/routing_pause.h"
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/operator/tail.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/study/impact/loss_entries.h"
@@ -37,7 +38,7 @@ int confirm_possible(const struct confirm *c, const struct workdir *h)
         return outcome_error(OUTCOME_USAGE, "add --backend netns",
                              "the backend %s cannot cut a network", c->backend->word);
     }
-    return workdir_none_up(h, "rehome down");
+    return context_none_up(h, "rehome down");
 }
 
 static void on_event(void *context, const struct event *e, const char *line)

@@ -6,6 +6,7 @@
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/recording/json_text.h"
+#include "cluster/lab/host/context.h"
 #include "cluster/lab/host/privileges.h"
 #include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/advice.h"
@@ -363,5 +364,5 @@ int sweep_trials_check(const struct sweep *s)
     }
 
     TRY(backend->permitted(instead));
-    return workdir_none_up(&s->workdir, "rehome down");
+    return context_none_up(&s->workdir, "rehome down");
 }
