@@ -2,6 +2,7 @@
 #include "cluster/command/command.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/query/event_text.h"
+#include "cluster/lab/query/following.h"
 #include "cluster/terminal/output.h"
 #include "cluster/terminal/spreadsheet.h"
 #include "cluster/terminal/tick.h"
@@ -109,9 +110,11 @@ static enum event_kind read_kind(const char *word)
     return event_named(word);
 }
 
-/* Print the events so far, then new ones as they happen, until ^C. */
-static void follow_events(const struct cluster *c, struct filter *f)
+/* Print the events so far, then new ones as they happen, until ^C or the end of the cluster. */
+static int follow_events(const struct cluster *c, struct filter *f)
 {
+    struct following following;
+    following_init(&following, c);
     struct tail *tail = tail_new(c, 0);
     tail_choose(tail, &f->query.choice);
     tail_read(tail, each_event, f);
@@ -119,12 +122,19 @@ static void follow_events(const struct cluster *c, struct filter *f)
 
     tick_catch_interrupts();
     (void)signal(SIGPIPE, SIG_DFL); /* end silently when the reader closes the pipe */
-    while (!tick_interrupted() && output_arrives()) {
+    int code = OUTCOME_DONE;
+    while (code == OUTCOME_DONE && !tick_interrupted() && output_arrives()) {
         tick_sleep_ms(FOLLOW_MS);
-        tail_read(tail, each_event, f);
+        code = following_check(&following);
+        if (code == OUTCOME_DONE) {
+            tail_read(tail, each_event, f);
+            following_tell(&following);
+        }
     }
 
     tail_free(&tail);
+    following_deinit(&following);
+    return code;
 }
 
 /* The array is written event by event, because a run may have millions. */
@@ -198,8 +208,9 @@ int command_events(const struct options *o, struct view *s)
         spreadsheet_head(stdout, f.columns);
     }
 
+    int code = OUTCOME_DONE;
     if (follow) {
-        follow_events(&s->cluster, &f);
+        code = follow_events(&s->cluster, &f);
     } else if (o->json) {
         print_json(s, &f);
     } else {
@@ -208,5 +219,5 @@ int command_events(const struct options *o, struct view *s)
     }
 
     json_decref(f.columns);
-    return OUTCOME_DONE;
+    return code;
 }

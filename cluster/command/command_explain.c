@@ -5,6 +5,7 @@
 #include "cluster/judge/recording/trimmed.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/query/following.h"
 #include "cluster/terminal/output.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
@@ -14,8 +15,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define COPY_ROOM 8192
+#define FOLLOW_MS 100
 #define WORDS_MAX 4 /* "a CTI Manager" */
 #define WORDS_LEN 256
 #define TEXT_LEN  2048
@@ -96,40 +99,83 @@ const struct options_spec command_logs_spec = {
     .args_min = 1,
     .args_max = 1};
 
-/* The file is reopened for each read, because a fetch from another machine replaces it. */
-int command_logs(const struct options *o, struct view *s)
+struct log_reader {
+    const struct cluster *cluster;
+    const char *name;
+    FILE *in; /* held open, so that a new file cannot get its inode number; NULL: not read yet */
+    long at;
+};
+
+/* A fetch from another machine replaces the file too, but by a longer one. */
+static bool is_another_log(const struct log_reader *r, FILE *in)
 {
-    const struct cluster *c = &s->cluster;
-    const char *name = o->args[0];
-    struct proc_id id;
+    struct stat before, now;
+    if (r->in == NULL || fstat(fileno(r->in), &before) != 0 || fstat(fileno(in), &now) != 0) {
+        return false;
+    }
+    return now.st_size < r->at || (before.st_ino != now.st_ino && !backend_of(r->cluster)->away);
+}
+
+static int print_new_text(struct log_reader *r)
+{
     char path[WORKDIR_PATH_MAX];
     char text[COPY_ROOM];
-    long at = 0;
+    workdir_proc_path(r->cluster, r->name, "log", path, sizeof path);
+    TRY(backend_fetch(r->cluster, true));
 
-    outcome_need(target_process(name, &c->topology, &id));
-    workdir_proc_path(c, name, "log", path, sizeof path);
+    FILE *in = fopen(path, "re");
+    if (in == NULL && r->in != NULL) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "the log of %s is gone",
+                             r->name);
+    }
+    if (in == NULL) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome up", "%s has no log yet", r->name);
+    }
 
-    while (!tick_interrupted()) {
-        outcome_need(backend_fetch(c, true));
-        FILE *in = fopen(path, "re");
-        if (in == NULL) {
-            return outcome_error(OUTCOME_UNREACHABLE, "rehome up", "%s has no log yet", name);
+    if (is_another_log(r, in)) {
+        outcome_progress("the log of %s was replaced; this is the new one:", r->name);
+        r->at = 0;
+    }
+    if (r->in != NULL) {
+        fclose(r->in);
+    }
+    r->in = in;
+
+    r->at = (long)trimmed_skip(fileno(in), r->at);
+    if (fseek(in, r->at, SEEK_SET) == 0) {
+        size_t n = 0;
+        while ((n = fread(text, 1, sizeof text, in)) > 0) {
+            fwrite(text, 1, n, stdout);
+            r->at += (long)n;
         }
-
-        at = (long)trimmed_skip(fileno(in), at);
-        if (fseek(in, at, SEEK_SET) == 0) {
-            size_t n = 0;
-            while ((n = fread(text, 1, sizeof text, in)) > 0) {
-                fwrite(text, 1, n, stdout);
-                at += (long)n;
-            }
-        }
-        fclose(in);
-
-        if (!follow || !output_arrives()) {
-            break;
-        }
-        tick_sleep_ms(100);
     }
     return OUTCOME_DONE;
+}
+
+static int print_log(struct log_reader *r, struct following *following)
+{
+    TRY(print_new_text(r));
+    while (follow && !tick_interrupted() && output_arrives()) {
+        following_tell(following);
+        tick_sleep_ms(FOLLOW_MS);
+        TRY(following_check(following));
+        TRY(print_new_text(r));
+    }
+    return OUTCOME_DONE;
+}
+
+int command_logs(const struct options *o, struct view *s)
+{
+    struct log_reader reader = {.cluster = &s->cluster, .name = o->args[0]};
+    struct following following;
+    struct proc_id id;
+    outcome_need(target_process(reader.name, &s->cluster.topology, &id));
+
+    following_init(&following, &s->cluster);
+    const int code = print_log(&reader, &following);
+    following_deinit(&following);
+    if (reader.in != NULL) {
+        fclose(reader.in);
+    }
+    return code;
 }

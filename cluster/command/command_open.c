@@ -7,6 +7,7 @@
 #include "cluster/lab/host/fetchers.h"
 #include "cluster/lab/host/page_server.h"
 #include "cluster/lab/host/proc.h"
+#include "cluster/lab/query/following.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/study/classroom/classroom.h"
 #include "cluster/terminal/memory_text.h"
@@ -191,13 +192,14 @@ static bool is_still_running(const struct cluster *c)
 
 /* Serve until a signal comes or the cluster is taken down: the next `up` is another cluster, and
  * may have another topology. A daemon also ends if its cluster is gone without a `down`. */
-static int run_loop(const struct cluster *c, uv_loop_t *loop)
+static int run_loop(const struct following *following, uv_loop_t *loop)
 {
+    const struct cluster *c = following->cluster;
     int64_t checked_us = tick_now_us();
     while (!tick_interrupted()) {
         uv_run(loop, UV_RUN_ONCE);
-        if (!as_daemon) {
-            TRY(workdir_check_still_up(c));
+        if (!as_daemon && c->name[0] != '\0') {
+            TRY(following_check_life(following));
         }
         if (!as_daemon || tick_now_us() < checked_us + LIFE_CHECK_US) {
             continue;
@@ -207,6 +209,7 @@ static int run_loop(const struct cluster *c, uv_loop_t *loop)
         if (!is_still_running(c)) {
             break;
         }
+        TRY(following_check(following));
     }
     return OUTCOME_DONE;
 }
@@ -262,7 +265,11 @@ static int serve(const struct options *o, const struct cluster *c, const struct 
     if (simulator != NULL && scenario == NULL) {
         outcome_progress("New to Raft? Press \"Start lesson 1\" on the page.");
     }
-    const int code = run_loop(c, config.loop);
+
+    struct following following;
+    following_init(&following, c);
+    const int code = run_loop(&following, config.loop);
+    following_deinit(&following);
 
     fetchers_stop();
     live_free(&live);
@@ -380,6 +387,9 @@ int command_open(const struct options *o, struct view *s)
     if (o->cluster != NULL || context_runs(&c->workdir, NULL)) {
         /* A browser's own sandbox may not start inside the cluster's user namespace. */
         outcome_need(context_choose(o->cluster, c));
+    }
+    if (c->name[0] == '\0' && !o->quiet) {
+        context_mention_running(&c->workdir);
     }
     if (c->name[0] != '\0' && !workdir_running(&c->workdir, c->name)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome up && rehome open",

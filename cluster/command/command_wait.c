@@ -5,6 +5,7 @@
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/query/following.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
 
@@ -70,19 +71,23 @@ int command_wait(const struct options *o, struct view *s)
                              s->cluster.name);
     }
 
+    struct following following;
+    following_init(&following, &s->cluster);
+
     int code = ask(s, &found);
     while (code == OUTCOME_NO && tick_now_us() - began_us < (int64_t)timeout_ms * 1000) {
         json_decref(found);
         tick_sleep_ms(POLL_MS * slowdown_of(&s->cluster.topology));
-        outcome_need(workdir_check_still_up(&s->cluster));
+        outcome_need(following_check_life(&following));
         break_catch_up(&s->cluster);
         if (tick_interrupted()) {
-            return outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted");
+            exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
         }
 
         status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
         code = ask(s, &found);
     }
+    following_deinit(&following);
 
     const int64_t waited_ms = (tick_now_us() - began_us) / 1000;
     char *is = json_dumps(found, JSON_ENCODE_ANY | JSON_COMPACT);

@@ -3,6 +3,7 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/host/backend.h"
 #include "cluster/lab/query/browse.h"
+#include "cluster/lab/query/following.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/lab/query/run_player.h"
 #include "cluster/lab/query/watch_screen.h"
@@ -20,6 +21,7 @@
 #define ANSWER_MS 300
 #define REPLAY_MS 100
 #define STEP_US   1000000
+#define WHY_LEN   256
 #define SPEED_MAX 1000 /* times real time */
 
 static const char *speed;
@@ -81,8 +83,21 @@ static void survey(struct watching *w)
              stamp_text(w->s->cluster_status.wall_us, STAMP_MS, stamp) + sizeof "2026-11-23");
 }
 
-static void live(struct watching *w)
+/* Returns false if the cluster was taken down or replaced; `ret_why` then says which. The error
+ * would vanish with the screen if it were printed here. */
+static bool goes_on(const struct following *following, char ret_why[WHY_LEN])
 {
+    outcome_capture(ret_why, WHY_LEN);
+    const int code = following_check_life(following);
+    outcome_capture(NULL, 0);
+    return code == OUTCOME_DONE;
+}
+
+static void live(struct watching *w, char ret_why[WHY_LEN])
+{
+    struct following following;
+    following_init(&following, &w->s->cluster);
+
     /* The first read takes all events since `up`, which can last seconds. The overview needs none
      * of them, so it is drawn before. */
     struct tail *tail = tail_new(&w->s->cluster, 0);
@@ -90,7 +105,7 @@ static void live(struct watching *w)
     show(w, "reading the earlier events ...");
     tail_read(tail, each_event, w);
 
-    while (!tick_interrupted()) {
+    while (!tick_interrupted() && goes_on(&following, ret_why)) {
         survey(w);
         tail_read(tail, each_event, w);
         show(w, "e events  r Raft  p processes  c calls  Esc back");
@@ -99,6 +114,7 @@ static void live(struct watching *w)
         }
     }
     tail_free(&tail);
+    following_deinit(&following);
 }
 
 static const char *replay_note(bool paused, bool at_end)
@@ -232,8 +248,12 @@ int command_watch(const struct options *o, struct view *s)
         return code;
     }
 
+    char why[WHY_LEN] = "";
     TRY(open_screen());
-    live(&w);
+    live(&w, why);
     screen_close();
+    if (why[0] != '\0') {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome watch", "%s", why);
+    }
     return OUTCOME_DONE;
 }

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define FILES_MAX  (PROCS_MAX + 1)
 #define BACK_BYTES 65536
@@ -31,10 +32,13 @@ struct tail {
     const struct event_choice *choice; /* NULL: all events */
     FILE *files[FILES_MAX];            /* the last one is the operator's */
     long at[FILES_MAX];
-    int64_t clocks[FILES_MAX]; /* the clock id of each file's current writer; 0: unknown */
-    int64_t clock, offset_us;  /* this boot's clock id, and wall time minus monotonic time */
-    int64_t carried_us;        /* when the state was last carried over, on this boot's clock */
-    struct trimmed *trimmed;   /* as at the first reading; NULL: nothing was trimmed then */
+    int64_t clocks[FILES_MAX];    /* the clock id of each file's current writer; 0: unknown */
+    int64_t newest_us[FILES_MAX]; /* the time of the newest event that was read from each file */
+    int64_t known_us[FILES_MAX];  /* what newest_us was when the file was replaced */
+    bool replaced[FILES_MAX];
+    int64_t clock, offset_us; /* this boot's clock id, and wall time minus monotonic time */
+    int64_t carried_us;       /* when the state was last carried over, on this boot's clock */
+    struct trimmed *trimmed;  /* as at the first reading; NULL: nothing was trimmed then */
     bool begun;
     struct found *found;
     size_t found_n, found_cap;
@@ -57,6 +61,9 @@ struct tail *tail_new(const struct cluster *c, int64_t from_us)
     t->clock = loop_clock();
     t->offset_us = loop_wall_offset_us();
     t->carried_us = last_carried_us(c);
+    for (size_t i = 0; i < FILES_MAX; i++) {
+        t->newest_us[i] = t->known_us[i] = INT64_MIN;
+    }
     return t;
 }
 
@@ -126,8 +133,9 @@ static void keep(struct tail *t, size_t file, const char *line, size_t length)
 
     event_complete(&f->event);
     f->when_us = when(t, file, &f->event);
-    if ((t->from_us != 0 && f->when_us < t->from_us) || has_old_ids(t, f) ||
-        (t->choice != NULL && !event_choice_has(t->choice, &f->event))) {
+    t->newest_us[file] = max(t->newest_us[file], f->when_us);
+    if ((t->from_us != 0 && f->when_us < t->from_us) || f->when_us <= t->known_us[file] ||
+        has_old_ids(t, f) || (t->choice != NULL && !event_choice_has(t->choice, &f->event))) {
         return;
     }
 
@@ -159,13 +167,32 @@ static long begin_of(struct tail *t, size_t i, long end)
     return at;
 }
 
+/* A process that has lost its folder, or got a copy of it, writes to another file. That may begin
+ * with events that were handed out already. */
+static void close_if_replaced(struct tail *t, size_t i, const char *path)
+{
+    struct stat held, named;
+    if (stat(path, &named) != 0) {
+        return;
+    }
+
+    const bool is_same = fstat(fileno(t->files[i]), &held) == 0 && held.st_dev == named.st_dev &&
+                         held.st_ino == named.st_ino && held.st_size >= t->at[i];
+    if (!is_same) {
+        fclose(t->files[i]);
+        t->files[i] = NULL;
+        t->replaced[i] = true;
+        t->known_us[i] = t->newest_us[i];
+    }
+}
+
 static void read_file(struct tail *t, size_t i, const char *name)
 {
     char line[SPINE_LINE_MAX + 2];
     char path[WORKDIR_PATH_MAX];
     bool begins = t->files[i] == NULL;
+    workdir_proc_path(t->cluster, name, SPINE_FILE, path, sizeof path);
     if (begins) {
-        workdir_proc_path(t->cluster, name, SPINE_FILE, path, sizeof path);
         t->files[i] = fopen(path, "re");
         if (t->files[i] == NULL) {
             return;
@@ -176,8 +203,9 @@ static void read_file(struct tail *t, size_t i, const char *name)
     (void)fseek(t->files[i], 0, SEEK_END);
     long end = ftell(t->files[i]); /* stop here, or a fast writer would keep the loop going */
     if (begins) {
-        snprintf(path, sizeof path, "%s/" SPINE_FILE, name);
-        const long cut = (long)trimmed_offset(t->trimmed, path);
+        char within[NAME_LEN + sizeof SPINE_FILE];
+        snprintf(within, sizeof within, "%s/" SPINE_FILE, name);
+        const long cut = t->replaced[i] ? 0 : (long)trimmed_offset(t->trimmed, within);
         t->at[i] = max(begin_of(t, i, end), cut <= end ? cut : 0); /* else it was replaced */
     }
     t->at[i] = (long)trimmed_skip(fileno(t->files[i]), t->at[i]); /* a trim may overtake us */
@@ -193,6 +221,8 @@ static void read_file(struct tail *t, size_t i, const char *name)
             keep(t, i, line, length - 1);
         }
     }
+
+    close_if_replaced(t, i, path);
 }
 
 /* The carried events stand in for those that a trim has removed. */

@@ -1,4 +1,5 @@
-/* tail: the event files of all processes of a cluster, read as they grow. */
+/* tail: the event files of all processes of a cluster, read as they grow. If a file is replaced,
+ * the tail goes on in the new one. */
 #ifndef CLUSTER_LAB_OPERATOR_TAIL_H
 #define CLUSTER_LAB_OPERATOR_TAIL_H
 

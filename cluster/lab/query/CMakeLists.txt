@@ -6,6 +6,7 @@ rehome_library(query
         cluster_view_events.c
         cluster_view_outage.c
         cluster_view_stories.c
+        following.c
         raft_log.c
         raft_show.c
         raft_trace.c
