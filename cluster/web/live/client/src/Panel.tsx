@@ -1,7 +1,7 @@
 // One process: what it is, what its loss would do, and the ways to break it.
 import { useState } from "preact/hooks";
 import { Action, whyNot } from "./Action";
-import { poweredOff, powerHint, rehome, session, useAnswer } from "./api";
+import { poweredOff, powerHint, rehome, session, toType, useAnswer } from "./api";
 import type { Playback } from "./playback";
 import type { Frame, FrameProps, Member, Site } from "./types";
 import { clock, isGone, toneOf } from "./words";
@@ -43,7 +43,7 @@ function Impact({ name }: { name: string }) {
   if (error)
     return (
       <p class="soft">
-        Run <code>rehome impact</code> to see here what its loss would do.
+        Run <code>{toType("impact")}</code> to see here what its loss would do.
       </p>
     );
   return (

@@ -15,6 +15,15 @@ export function powerHint(name: string): string | undefined {
   return Object.hasOwn(hints, name) ? hints[name] : undefined;
 }
 
+/** A command for the user to type. It names the cluster, because the last `up` may have named another. */
+export function toType(words: string): string {
+  const name = session.peek()?.cluster;
+  if (!name || session.peek()?.simulated) return `rehome ${words}`;
+
+  const quoted = /^[\w.+-]+$/.test(name) ? name : `'${name.replaceAll("'", "'\\''")}'`;
+  return `rehome ${words} --cluster ${quoted}`;
+}
+
 const SILENT = "The server of this page does not answer.";
 const LATE = "The server of this page is slow to answer, so what the page shows may be out of date.";
 export const isAway = (message: string) => message.startsWith(SILENT);
@@ -23,7 +32,7 @@ export const isLate = (message: string) => message.startsWith(LATE);
 function machineAdvice(): string {
   const hint = powerHint(poweredOff.peek());
   const power = hint ? ` If it ran on the machine of ${poweredOff.peek()}, run \`${hint}\`.` : "";
-  return `${power} While the cluster is up, \`rehome open\` starts the server and prints its address.`;
+  return `${power} While the cluster is up, \`${toType("open")}\` starts the server and prints its address.`;
 }
 
 /** The message to show when a connection to the server has failed. */
@@ -32,8 +41,8 @@ export function away(): string {
   if (simulated) return `${SILENT} If \`rehome open --sim\` has ended, run it again, and open its new address.`;
   if (machines) return SILENT + machineAdvice();
 
-  const past = "What it shows is out of date. After `rehome down` and `rehome up`, run `rehome open` again.";
-  return `${SILENT} ${past} If the recorder was killed, run \`rehome start recorder\`.`;
+  const past = `What it shows is out of date. If the cluster was restarted, run \`${toType("open")}\` again.`;
+  return `${SILENT} ${past} If the recorder was killed, run \`${toType("start recorder")}\`.`;
 }
 
 /** The message to show when the server is only silent, as a busy machine is, or one without power. */

@@ -2,7 +2,7 @@
 import { render } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { awaitPlaying, Notice } from "./Action";
-import { get, reason, session } from "./api";
+import { get, reason, session, toType } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
 import { Compare } from "./Compare";
@@ -137,7 +137,7 @@ function Trouble({ playback }: { playback: Playback }) {
     playback.trouble.value ||
     (head?.stale && `The page is behind: ${head.stale}.`) ||
     (head?.events_missing && `The recording has a gap: ${count(head.events_missing, "event")} missing.`) ||
-    (head?.faults_left_out && "There were too many faults at once; `rehome faults` lists them all.");
+    (head?.faults_left_out && `There were too many faults at once; \`${toType("faults")}\` lists them all.`);
   return text ? (
     <p class="notice inconclusive" role="alert">
       <Prose text={text} />
