@@ -20,7 +20,7 @@ void advice_about(const char *cluster_or_null, const char *again);
 const char *advice_aimed(const char *text, char ret[ADVICE_MAX]);
 /* The same for another cluster, which is always named. The text has no `up`. */
 const char *advice_aimed_at(const char *cluster, const char *text, char ret[ADVICE_MAX]);
-/* As advice_aimed, and replace `rehome` at the start of each command with the name that was invoked. */
+/* As advice_aimed, and replace `rehome` in each command with the name that was invoked. */
 const char *advice_typed(const char *text, char ret[ADVICE_MAX]);
 /* Add a blank and a word to a command, in quotes if it needs them. false: there is no room for the
  * whole word, and nothing was added. */
