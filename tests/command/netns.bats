@@ -391,4 +391,5 @@ controllers() {
     run "$REHOME" up --backend netsn
     [ "$status" = 64 ]
     [[ "$output" == *"'netns'"* ]]
+    "$REHOME" down --destroy --no-report --cluster small # after a failed up, it needs the name
 }

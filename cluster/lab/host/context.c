@@ -351,12 +351,11 @@ void context_doubt(void)
 int context_name(const struct workdir *h, const char *name)
 {
     char before[NAME_LEN], path[PATH_LEN];
-    if (access(h->root, F_OK) != 0) {
-        return OUTCOME_DONE; /* a refused `up` must not create it; see context_settle */
+    if (!read_record(h, before) && access(path_of(h, "clusters", path), F_OK) != 0) {
+        return OUTCOME_DONE; /* a refused first `up` must create nothing; see context_settle */
     }
-    TRY(workdir_make_folder(h->root));
 
-    (void)read_record(h, before);
+    TRY(workdir_make_folder(h->root));
     if (strcmp(before, name) != 0 && write_record(h, name) != ERR_OK) {
         const int error = errno;
         return outcome_errno(OUTCOME_EXISTS, error, "cannot write %s", path_of(h, RECORD, path));

@@ -25,7 +25,7 @@ enum context_starter {
 void context_doubt(void);
 /* Make this cluster, which need not exist, the one that later commands mean. */
 MUST_CHECK int context_name(const struct workdir *h, const char *name);
-/* Call after an `up`: if it has created the workdir, its cluster is recorded only now. */
+/* Call after an `up`: the first cluster of a workdir is recorded only now. */
 void context_settle(const struct workdir *h);
 /* Call as soon as the name of a cluster that is to start is known. Aims all later advice at it. */
 MUST_CHECK int context_start(const struct cluster *c, enum context_starter starter);
