@@ -9,6 +9,7 @@ rehome_library(host
         clocks.c
         cluster_lock.c
         bundled_files.c
+        context.c
         controller_wait.c
         deploy.c
         descendants.c
