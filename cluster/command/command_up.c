@@ -361,22 +361,36 @@ static int stop_and_judge(const struct cluster *c, json_t **ret_verdict)
     return code;
 }
 
+/* Load the cluster and lock it until the command ends, so that no `up` comes between its stop, its
+ * verdict and its removal. Returns as workdir_load. */
+static int choose_and_lock(const struct options *o, struct cluster *c)
+{
+    struct workdir workdir;
+    TRY(workdir_find(&workdir));
+    workdir_sweep(&workdir);
+
+    char name[NAME_LEN];
+    const bool clears = o->cluster == NULL && context_abandoned(&workdir, destroy, name);
+    int code = context_choose(clears ? name : o->cluster, c);
+    if (code != OUTCOME_DONE && code != OUTCOME_DATA && code != OUTCOME_CONFIG) {
+        return code;
+    }
+
+    outcome_need(cluster_down_lock(c));
+    if (code == OUTCOME_DONE && !workdir_is_as_loaded(c)) {
+        snprintf(name, sizeof name, "%s", c->name);
+        code = context_choose(name, c);
+    }
+    return code == OUTCOME_DONE ? rootless_join(c) : code;
+}
+
 int command_down(const struct options *o, struct view *s)
 {
     struct cluster *c = &s->cluster;
-    struct workdir workdir;
     json_t *verdict = NULL;
-    outcome_need(workdir_find(&workdir));
-    workdir_sweep(&workdir);
-
-    char abandoned[NAME_LEN];
-    const bool clears = o->cluster == NULL && context_abandoned(&workdir, destroy, abandoned);
 
     /* A cluster with damaged state files is stopped all the same; the error is returned last. */
-    int load_code = context_choose(clears ? abandoned : o->cluster, c);
-    if (load_code == OUTCOME_DONE) {
-        load_code = rootless_join(c);
-    }
+    const int load_code = choose_and_lock(o, c);
     bool damaged = load_code == OUTCOME_DATA || load_code == OUTCOME_CONFIG;
     if (!damaged) {
         outcome_need(load_code);

@@ -84,7 +84,8 @@ overlap() {
     down
 
     overlap "up --topology small --calls-per-second 0" "raft restore $BATS_TEST_TMPDIR/backup --yes"
-    [[ "$codes" == "0 "[67]? ]]
+    [ "$codes" = "0 69" ]
+    grep -q 'meanwhile' "$said"
     down
     starts_whole
 }

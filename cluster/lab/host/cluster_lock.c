@@ -12,10 +12,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define LOCK_FILE "lock"
-#define WAIT_MS   90000 /* `up` may wait a minute for the cluster's health */
-#define TELL_MS   1000  /* after this wait, print what the command is waiting for */
-#define POLL_MS   5
+#define WAIT_MS 90000 /* `up` may wait a minute for the cluster's health */
+#define TELL_MS 1000  /* after this wait, print what the command is waiting for */
+#define POLL_MS 5
 
 enum purpose { TO_WORK, TO_START, TO_STOP };
 
@@ -41,7 +40,7 @@ static bool try_once(const struct cluster *c)
     }
 
     char path[WORKDIR_PATH_MAX];
-    workdir_path(c, path, sizeof path, LOCK_FILE);
+    workdir_path(c, path, sizeof path, CLUSTER_LOCK_FILE);
     const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0) {
         return false;
@@ -65,7 +64,7 @@ static int refuse_busy(const struct cluster *c, int64_t waited_us)
 {
     char path[WORKDIR_PATH_MAX];
     char next[ADVICE_MAX] = "wait for it, or end it; this names it: fuser -v";
-    workdir_path(c, path, sizeof path, LOCK_FILE);
+    workdir_path(c, path, sizeof path, CLUSTER_LOCK_FILE);
     (void)advice_add(next, sizeof next, path);
     return outcome_error(OUTCOME_TIMEOUT, next,
                          "another command has been working on cluster '%s' for %lld s", c->name,
@@ -83,7 +82,7 @@ static int give_up(const struct cluster *c, enum purpose purpose, int error)
                              "cluster '%s' was destroyed meanwhile", c->name);
     }
     return outcome_errno(purpose == TO_START ? OUTCOME_EXISTS : OUTCOME_IO, error,
-                         "cannot write %s/" LOCK_FILE, c->folder);
+                         "cannot write %s/" CLUSTER_LOCK_FILE, c->folder);
 }
 
 static int wait_for(const struct cluster *c, enum purpose purpose)
@@ -119,11 +118,13 @@ int cluster_lock_take(const struct cluster *c)
     TRY(wait_for(c, TO_WORK));
 
     /* A command that holds the lock already has made any such change itself. */
-    const int code = held.depth == 1 ? workdir_check_still_up(c) : OUTCOME_DONE;
-    if (code != OUTCOME_DONE) {
-        cluster_lock_release();
+    if (held.depth > 1 || workdir_is_as_loaded(c)) {
+        return OUTCOME_DONE;
     }
-    return code;
+
+    cluster_lock_release();
+    return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "cluster '%s' was %s meanwhile",
+                         c->name, c->up ? "taken down" : "started");
 }
 
 bool cluster_lock_try(const struct cluster *c)

@@ -8,10 +8,13 @@
 
 #include "cluster/lab/host/workdir.h"
 
+#define CLUSTER_LOCK_FILE "lock"
+
 /* Wait for the lock. Fails if the cluster was started or stopped since `c` was loaded, for the
  * caller has then decided from a state that is over. Prints any error. */
 MUST_CHECK int cluster_lock_take(const struct cluster *c);
-/* The same without a wait or a message; false if another command holds it. */
+/* The same without a wait or a message; false: see errno, which is EWOULDBLOCK if another command
+ * holds it. */
 bool cluster_lock_try(const struct cluster *c);
 
 /* For `up`, which reads the cluster's state only afterwards. It makes the cluster's folder. */

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/recording/json_text.h"
 #include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/owner.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
@@ -30,6 +31,9 @@
 #define HASH_LEN  17
 #define MIB       (INT64_C(1) << 20)
 #define DESTROYED ".destroyed"
+
+#define SWEEP_WAIT_MS 3000
+#define SWEEP_POLL_MS 5
 
 static int path_too_long(void)
 {
@@ -453,14 +457,18 @@ bool workdir_started_otherwise(const struct cluster *c, const struct topology *t
     return c->started_hash != 0 && c->started_hash != topology->hash;
 }
 
-int workdir_check_still_up(const struct cluster *c)
+bool workdir_is_as_loaded(const struct cluster *c)
 {
     json_t *root = saved_json(&c->workdir, c->name);
-    bool same = json_is_true(json_object_get(root, "up")) &&
-                json_integer_value(json_object_get(root, "began_us")) == c->began_us;
+    const bool same = json_is_true(json_object_get(root, "up")) == c->up &&
+                      json_integer_value(json_object_get(root, "began_us")) == c->began_us;
     json_decref(root);
+    return same;
+}
 
-    if (c->up && !same) {
+int workdir_check_still_up(const struct cluster *c)
+{
+    if (c->up && !workdir_is_as_loaded(c)) {
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status",
                              "cluster '%s' was taken down meanwhile", c->name);
     }
@@ -587,18 +595,33 @@ static void sweep_destroyed(const struct workdir *h)
     closedir(dir);
 }
 
-/* A user may keep copies in a folder of their own, such as clusters/backups. */
-static bool holds_clusters(const char *folder)
+/* `up` makes the lock first. A folder without one is the user's, such as clusters/backups. */
+static bool is_half_made(const struct workdir *h, const char *name)
 {
-    struct workdir_names inside = names_in(folder);
-    bool found = false;
-    for (uint32_t i = 0; i < inside.n && !found; i++) {
-        char path[WORKDIR_PATH_MAX + NAME_LEN + 16];
-        snprintf(path, sizeof path, "%s/%s/cluster.json", folder, inside.at[i]);
-        found = access(path, F_OK) == 0;
+    return may_have(h, name, CLUSTER_LOCK_FILE) && !workdir_has(h, name);
+}
+
+/* An `up` that holds the lock either writes cluster.json soon, or has just been killed. */
+static void sweep_half_made(const struct workdir *h, const char *name)
+{
+    struct cluster half = {.workdir = *h};
+    folder_of(h, name, half.folder, sizeof half.folder);
+    (void)rmdir(half.folder); /* succeeds only if it is empty */
+
+    const int64_t until_us = tick_now_us() + SWEEP_WAIT_MS * INT64_C(1000);
+    while (is_half_made(h, name) && tick_now_us() < until_us) {
+        if (cluster_lock_try(&half)) {
+            if (is_half_made(h, name)) {
+                workdir_remove(half.folder);
+            }
+            cluster_lock_release();
+            return;
+        }
+        if (errno != EWOULDBLOCK) {
+            return;
+        }
+        tick_sleep_ms(SWEEP_POLL_MS);
     }
-    free(inside.at);
-    return found;
 }
 
 void workdir_sweep(const struct workdir *h)
@@ -607,15 +630,7 @@ void workdir_sweep(const struct workdir *h)
 
     struct workdir_names names = folders(h);
     for (uint32_t i = 0; i < names.n; i++) {
-        struct cluster half = {.workdir = *h};
-        char json[WORKDIR_PATH_MAX], proc[WORKDIR_PATH_MAX];
-        folder_of(h, names.at[i], half.folder, sizeof half.folder);
-        workdir_path(&half, json, sizeof json, "cluster.json");
-        workdir_path(&half, proc, sizeof proc, "proc");
-        if (access(json, F_OK) != 0 && errno == ENOENT && access(proc, F_OK) != 0 &&
-            !holds_clusters(half.folder)) {
-            workdir_remove(half.folder);
-        }
+        sweep_half_made(h, names.at[i]);
     }
     free(names.at);
 }

@@ -4,14 +4,17 @@
  *                  topology.yaml      the effective topology
  *                  carried            Raft's state, as the last edit or recovery left it
  *                  marks.json         which folders its processes last left (start_mark.h)
- *                  before-N.backup    the registry that a restore or an edit replaced at entry N
+ *                  before-N.backup    the registry that a restore, a recovery or an edit replaced
  *                  before-HASH.yaml   the topology that an edit replaced
  *                  unfinished-KIND    what a command that did not end left for its next try
  *                  trim.room          space that is held back for a trim on a full disk
- *                  changing/          a change of the topology that is not finished
- *                  (stored_state.h) faults.json        what is broken on purpose at the moment;
- *                  faults.lock page.json          address and token of the live page; every `up`
- *                  makes it anew userns.pid         the process that keeps its user namespace alive
+ *                  changing/          an unfinished change of the topology (stored_state.h)
+ *                  removed/           the folders of the sides that edits have removed
+ *                  given-up, restored-from.id   which backups may be replaced (stored_backup.c)
+ *                  faults.json        what is broken on purpose at the moment
+ *                  lock               held by the command that works on it (cluster_lock.h)
+ *                  page.json          address and token of the live page; every `up` makes it anew
+ *                  userns.pid         the process that keeps its user namespace alive
  *                  keys/              CURVE keys, 0600
  *                  proc/PROCESS/      its state, events.jsonl, log, pid; or fetched copies
  *                  ssh/               how its machines are reached, if it has some
@@ -106,6 +109,8 @@ bool workdir_started_by(const struct workdir *h, const char *again, char ret_nam
  * damaged (OUTCOME_DATA, OUTCOME_CONFIG), ret->folder is still valid. `*ret` must be zeroed or
  * loaded; the caller releases its topology. */
 MUST_CHECK int workdir_load(const struct workdir *h, const char *name, struct cluster *ret);
+/* Whether the cluster has been neither started nor stopped since it was loaded. */
+bool workdir_is_as_loaded(const struct cluster *c);
 /* Check that a cluster that was up when it was loaded has not been taken down since; prints an
  * error if it has. */
 MUST_CHECK int workdir_check_still_up(const struct cluster *c);
@@ -116,7 +121,7 @@ MUST_CHECK int workdir_save(const struct cluster *c, bool up);
 bool workdir_started_otherwise(const struct cluster *c, const struct topology *topology);
 
 /* Remove the remains of clusters whose `up` was killed before they started, or whose removal was
- * killed. The caller ensures that no other `up` is running. */
+ * killed. */
 void workdir_sweep(const struct workdir *h);
 
 /* How long ago a file was written; INT64_MAX if it is not there. */

@@ -192,6 +192,7 @@ int cluster_down_lock(const struct cluster *c)
     }
 
     outcome_progress("ending the faults of the disks, for which that command may be waiting");
+    TRY(rootless_join(c));
     TRY(cluster_down_disks(c, "off"));
     return cluster_lock_take_to_stop(c);
 }

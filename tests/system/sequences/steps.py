@@ -262,7 +262,7 @@ class CopyFromEarlierCluster(Step):
             step.play(cluster, earlier)
 
         cluster.copy_folder(self.process)
-        type_checked(cluster, earlier, ["down", "--destroy", "--no-report"])
+        type_checked(cluster, earlier, ["down", "--destroy", "--no-report", "--cluster", cluster.name])
 
 
 @dataclass
