@@ -7,7 +7,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <sysexits.h>
 
 #define LOOK_EVERY_MS 250
@@ -57,15 +56,9 @@ static struct {
     uv_timer_t timer;
 } watched;
 
-/* An error of the disk is no proof that the folder is gone. */
 bool main_folder_is_gone(void)
 {
-    struct stat ours, there;
-    const bool known = fstat(watched.fd, &ours) == 0;
-    if (known && stat(watched.path, &there) == 0) {
-        return there.st_dev != ours.st_dev || there.st_ino != ours.st_ino;
-    }
-    return known && ours.st_nlink == 0;
+    return state_is_gone(watched.fd, watched.path);
 }
 
 /* No command could find the process any more, and what it stores would be lost. */

@@ -16,8 +16,7 @@ void main_folder_end_first_start(const struct main_options *options);
 
 /* Stop the driver when the folder is gone. Logs any error, and returns an exit code. */
 MUST_CHECK int main_folder_watch(const struct main_options *options, struct driver *driver);
-/* Whether the folder was deleted, or another one has taken its place. A folder that was only moved
- * is not gone: the command finds the process there. */
+/* As state_is_gone. The command still finds a process whose folder was only moved. */
 bool main_folder_is_gone(void);
 
 #endif

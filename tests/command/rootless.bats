@@ -72,6 +72,12 @@ is_cut() { "$@" faults --json | jq_true '.faults[0].packets > 0'; }
 # A namespace ends with its last process. Zombies hold none.
 nothing_runs() { ! pgrep --list-full --uid "$USER_ID" --runstates D,R,S,T; }
 
+@test "the keeper of the namespace ends with the daemons when the cluster's folder is deleted" {
+    up
+    eventually 10 rm -r "$cluster"
+    eventually 20 nothing_runs
+}
+
 @test "an ordinary user follows the advice to a partition, which the live page heals" {
     rehome up --topology small --backend local --listen 0 --quiet
     run -78 rehome partition "sub1 / rest"

@@ -6,7 +6,7 @@ rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     USES main_common base proto runtime config process_recorder recording live
     PACKAGES uv)
 
-rehome_program(rehome-userns DESTINATION ${REHOME_DAEMON_DIR} SOURCES userns.c USES base)
+rehome_program(rehome-userns DESTINATION ${REHOME_DAEMON_DIR} SOURCES userns.c USES base runtime)
 
 # What the scripts of deploy/faults start.
 rehome_program(rehome-link DESTINATION ${REHOME_DAEMON_DIR} SOURCES link.c USES base fault)

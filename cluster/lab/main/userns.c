@@ -1,8 +1,11 @@
 /* rehome-userns: keeps the user namespace of a cluster alive while all its daemons are down. The
  * kernel frees a namespace with its last process.
  *
- *     rehome-userns FOLDER     the folder only tells the readers of `ps` which cluster it is */
+ *     rehome-userns FOLDER     it ends when this folder, the cluster's, is gone */
+#include "node/runtime/os/state.h"
+
 #include <err.h>
+#include <fcntl.h>
 #include <sysexits.h>
 #include <unistd.h>
 
@@ -12,7 +15,9 @@ int main(int argc, char **argv)
         errx(EX_USAGE, "this is started by `rehome up --backend netns`");
     }
 
-    for (;;) {
-        pause();
+    const int folder = open(argv[1], O_PATH | O_DIRECTORY | O_CLOEXEC);
+    while (!state_is_gone(folder, argv[1])) {
+        sleep(1);
     }
+    return EX_IOERR;
 }

@@ -145,6 +145,16 @@ void state_marker_clear(const char *dir, const char *what)
     }
 }
 
+bool state_is_gone(int fd, const char *dir)
+{
+    struct stat ours, there;
+    const bool known = fstat(fd, &ours) == 0;
+    if (known && stat(dir, &there) == 0) {
+        return there.st_dev != ours.st_dev || there.st_ino != ours.st_ino;
+    }
+    return known && ours.st_nlink == 0;
+}
+
 static bool stays(const char *name, const char *const stay[])
 {
     for (size_t i = 0; stay[i] != NULL; i++) {

@@ -35,6 +35,10 @@ bool state_marker_read(const char *dir, const char *what, char *ret_line, size_t
 /* Remove a marker, durably. After a failure, which is logged, the next start finds it again. */
 void state_marker_clear(const char *dir, const char *what);
 
+/* Whether the folder that was opened as `fd` was deleted, or another one has taken its place at
+ * `dir`. A folder that was only moved is not gone, and an error of the disk proves nothing. */
+bool state_is_gone(int fd, const char *dir);
+
 /* Make the folder DIR/`into`, and durably move all that DIR holds there, the file `last` after the
  * others. Hidden files stay, and so do those in `stay`, which ends with NULL.
  *

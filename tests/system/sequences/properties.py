@@ -210,6 +210,7 @@ class Properties:
     def check_refusal(self, result: Result) -> None:
         """A sequence loses one disk, which leaves a majority unless there are only two voters."""
         sure_voters = sum(possible == {"voter"} for possible in self.members.values())
+        sure_voters -= self.scenario_left  # a killed scenario may have removed one
         need(sure_voters <= 2, "needless refusal", f"`{' '.join(result.words)}`: {result.err}")
 
     # -- A mended cluster. --

@@ -39,7 +39,7 @@ def type_checked(cluster: Cluster, properties: Properties, words: list[str], int
 def type_or_recover(cluster: Cluster, properties: Properties, words: list[str], interruption: Interruption | None = None) -> Result:
     """If one of two voters has lost its disk, a start is refused. The advised recovery from the other must then lose no write."""
     result = type_checked(cluster, properties, words, interruption)
-    advice = re.search(r"raft recover (\S+)", result.err)
+    advice = re.search(r"raft (?:--cluster \S+ )?recover (\S+)", result.err)
     if "No folder was changed" not in result.err or not advice:
         return result
     properties.check_refusal(result)
