@@ -116,6 +116,16 @@ END
     starts_whole
 }
 
+@test "a log that heal will mend is part of the majority, so no recovery is advised" {
+    up_with_a_write
+    rehome disk sub1 --rot --no-wait --quiet
+    rehome kill pub sub2 --no-wait --quiet
+    rm -r "$procs/pub"
+
+    rehome heal --quiet
+    eventually 30 has_write
+}
+
 @test "copies beside the folders, or inside them, are no part of the run" {
     up --quiet
     rehome kill sub1 --no-wait --quiet

@@ -1,5 +1,6 @@
 #include "cluster/lab/breaking/admission.h"
 
+#include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/host/cluster_lock.h"
 #include "cluster/lab/host/disk_loss.h"
 #include "cluster/lab/host/slowdown.h"
@@ -109,6 +110,22 @@ int admission_of_all(const struct cluster *c, const struct disk_plan *plan)
     return check_stored_majority(c, plan, UINT64_MAX);
 }
 
+/* The nodes whose logs were damaged on purpose. The undo of that fault makes them whole again. */
+static uint64_t with_rot(const struct cluster *c)
+{
+    struct faults all;
+    (void)faults_read(c, &all);
+
+    uint64_t nodes = 0;
+    for (uint32_t i = 0; i < all.n; i++) {
+        if (all.at[i].kind == FAULT_ROT) {
+            nodes |= faults_affected(&c->topology, &all.at[i]);
+        }
+    }
+    faults_free(&all);
+    return nodes;
+}
+
 static int admit_some(const struct cluster *c, const struct cluster_status *s,
                       const struct disk_plan *plan, uint64_t procs)
 {
@@ -125,9 +142,8 @@ static int admit_some(const struct cluster *c, const struct cluster_status *s,
         return OUTCOME_DONE;
     }
 
-    /* The start of a node that has its log takes nothing away, and `heal` may be about to undo the
-     * damage of that log. */
-    const uint64_t down = in_state(s, nodes, CLUSTER_STATUS_DOWN);
+    /* The start of a node that has its log takes nothing away. */
+    const uint64_t down = in_state(s, nodes, CLUSTER_STATUS_DOWN) & ~with_rot(c);
     TRY(cluster_lock_take(c));
     const int code = check_stored_majority(c, plan, (procs & without) != 0 ? down : 0);
     cluster_lock_release();
