@@ -457,10 +457,11 @@ bool workdir_started_otherwise(const struct cluster *c, const struct topology *t
     return c->started_hash != 0 && c->started_hash != topology->hash;
 }
 
+/* Each start has its own `began_us`. The command that made it goes on with `c->up` false. */
 bool workdir_is_as_loaded(const struct cluster *c)
 {
     json_t *root = saved_json(&c->workdir, c->name);
-    const bool same = json_is_true(json_object_get(root, "up")) == c->up &&
+    const bool same = (json_is_true(json_object_get(root, "up")) || !c->up) &&
                       json_integer_value(json_object_get(root, "began_us")) == c->began_us;
     json_decref(root);
     return same;
