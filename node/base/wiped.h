@@ -1,8 +1,8 @@
 /* wiped: how a process, the command and the judges tell each other that a disk was lost.
  *
- * A process notices an empty folder (node/main/main_folder.h), a stranger's (node/runtime/identity.h),
- * and an old log or database. Only the command notices an old copy of the whole folder. Whoever
- * finds a loss leaves these marker files in the folder. */
+ * A process notices an empty folder (node/main/main_folder.h), a stranger's
+ * (node/runtime/identity.h), and an old log or database. Only the command notices an old copy of
+ * the whole folder. Whoever finds a loss leaves these marker files in the folder. */
 #ifndef NODE_BASE_WIPED_H
 #define NODE_BASE_WIPED_H
 
@@ -13,7 +13,8 @@
 #include <string.h>
 
 /* The process has promised nothing yet, so it may take part without a log or a database. It removes
- * the marker when it has one. The command makes it, or an operator on a host without the command. */
+ * the marker when it has one. The command makes it, or an operator on a host without the
+ * command. */
 #define WIPED_FIRST_FILE "first-start"
 /* How far the log (raft_reached.h) or the database (store_mark.h) beside this file has got. */
 #define WIPED_REACHED_FILE "reached"

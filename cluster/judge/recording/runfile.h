@@ -64,7 +64,8 @@ MUST_CHECK enum err runfile_leg(struct runfile *runfile, const struct history_le
 /* Write a copy of the run file to a new file. */
 MUST_CHECK enum err runfile_copy(struct runfile *runfile, const char *path);
 /* Copy the call records of the controller sides in `dir`, a cluster's folder, replacing the earlier
- * copies. A database is skipped if the file icm.db.late marks it as older than the events beside it. */
+ * copies. A database is skipped if the file icm.db.late marks it as older than the events beside
+ * it. */
 MUST_CHECK enum err runfile_records(struct runfile *runfile, const char *dir);
 /* The same for the records that an SQL clause such as trimmed_records chooses. */
 MUST_CHECK enum err runfile_records_where(struct runfile *runfile, const char *dir,

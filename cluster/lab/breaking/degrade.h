@@ -22,7 +22,8 @@ struct script degrade_script(const struct cluster *c, const struct fault *f, con
 MUST_CHECK int degrade_rot(const struct cluster *c, const struct fault *f, bool on);
 
 /* The standing delay between all nodes (runner/link_delay.h). It is in no list, so a note in the
- * cluster's folder tells a later command of it. These take the cluster's lock, and print any error. */
+ * cluster's folder tells a later command of it. These take the cluster's lock, and print any
+ * error. */
 MUST_CHECK int degrade_make_delay(const struct cluster *c, const struct fault_params *params);
 MUST_CHECK int degrade_undo_delay(const struct cluster *c);
 /* That delay as a fault; false: there is none. */

@@ -15,8 +15,8 @@
 #define LAPSES_MAX      64 /* a further one replaces the oldest */
 #define LAPSES_LATE     0  /* in place of a fault's number: the machines learned of a change late */
 
-/* Note that a fault was missing at these processes (a proc_set). The caller holds the cluster's lock.
- * Prints any error. */
+/* Note that a fault was missing at these processes (a proc_set). The caller holds the cluster's
+ * lock. Prints any error. */
 MUST_CHECK int lapses_note(const struct cluster *c, uint32_t fault, uint64_t procs);
 void lapses_forget(const struct cluster *c);
 

@@ -183,7 +183,8 @@ static int take_down(const struct cluster *c, bool destroy)
     return c->block[0] != '\0' ? workdir_save(c, false) : OUTCOME_DONE;
 }
 
-/* A command that waits for a stalled disk cannot even be killed, so it would hold the lock for ever. */
+/* A command that waits for a stalled disk cannot even be killed, so it would hold the lock for
+ * ever. */
 int cluster_down_lock(const struct cluster *c)
 {
     const int code = cluster_lock_take_to_stop(c);

@@ -10,7 +10,8 @@ MUST_CHECK int cluster_down(const struct cluster *c, bool destroy);
 /* Wait for the cluster's lock, for a caller that holds it beyond cluster_down (cluster_lock.h).
  * Prints any error. */
 MUST_CHECK int cluster_down_lock(const struct cluster *c);
-/* The first step of cluster_down, which changes nothing: fail if the machines that matter are out of reach. */
+/* The first step of cluster_down, which changes nothing: fail if the machines that matter are out
+ * of reach. */
 MUST_CHECK int cluster_down_check(const struct cluster *c, bool destroy);
 
 /* Run a verb of the disk script ("off", "unmount") for all disks. A failure on a remote machine is

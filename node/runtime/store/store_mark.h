@@ -5,9 +5,9 @@
  * side, has another mark. One from earlier in the last start has fewer commits, and so has a
  * database that has lost its write-ahead log.
  *
- * The file is one line, "1 MARK COMMITS NEXT": the format, and three numbers in hexadecimal. NEXT is
- * the mark that a start is about to store. The file follows a commit and is not synced then, so it
- * may be behind the database, but never ahead. */
+ * The file is one line, "1 MARK COMMITS NEXT": the format, and three numbers in hexadecimal. NEXT
+ * is the mark that a start is about to store. The file follows a commit and is not synced then, so
+ * it may be behind the database, but never ahead. */
 #ifndef NODE_RUNTIME_STORE_STORE_MARK_H
 #define NODE_RUNTIME_STORE_STORE_MARK_H
 
