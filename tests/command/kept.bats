@@ -339,9 +339,10 @@ killed_at_sync() { timeout 60 strace -o /dev/null -e trace=fsync -e "inject=fsyn
 
     for ((step = 1, finished = 0; !finished; step++)); do
         for name in pub sub1 sub2; do
-            # As the command leaves a new node: its Raft folder holds only the mark.
+            # As the command leaves a new node: its Raft folder holds only the mark, and its first start is declared.
             find "$kept/proc/$name/raft" -mindepth 1 ! -name start-mark -delete
             rm "$kept/proc/$name/joined"
+            touch "$kept/proc/$name/first-start"
             run -137 node "$name" killed_at_sync "$step"
         done
         [ ! -e "$kept/proc/sub2/joined" ] || finished=1

@@ -311,7 +311,7 @@ open_ports() {
     run -73 sip_up --lan 192.0.2.1 --cluster second
     [[ "$output" == *"192.0.2.1:5060 is in use"* ]]
 
-    "$REHOME" down --no-report
+    "$REHOME" down --no-report --cluster sip
     sip_up
     [ -z "$(open_ports)" ]
 }
