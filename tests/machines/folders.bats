@@ -34,6 +34,23 @@ forwards_to() { rehome forward --node "$1" --read linearizable --json | jq_true 
     eventually 30 forwards_to sub2 1041
 }
 
+@test "a log from earlier in the last start is old after a power cut" {
+    up --calls-per-second 0 --quiet
+    rehome kill pub --no-wait --quiet
+    eventually 30 rehome forward 1040 1042 --node sub1 --quiet
+    eventually 10 cp -aT "$(folder_of sub1)/raft" "$BATS_TEST_TMPDIR/copy"
+    rehome forward 1040 1041 --node sub1 --quiet
+    eventually 10 cmp "$(folder_of sub1)"/{reached,raft/mark} # the node syncs both at its next turn
+    rehome kill sub1 sub2 --how power --no-wait --quiet
+    rm -r "$(folder_of sub1)/raft"
+    cp -a "$BATS_TEST_TMPDIR/copy" "$(folder_of sub1)/raft"
+
+    run -0 rehome start pub sub1 --no-wait
+    [[ "$output" == *"the log of sub1 is an old copy"* ]]
+    rehome heal --quiet
+    eventually 30 forwards_to pub 1041
+}
+
 @test "a copy of a neighbour's folder is set aside, and its events are not fetched" {
     up --calls-per-second 0 --quiet
     rehome forward 1040 1041 --quiet

@@ -109,6 +109,10 @@ static int mark_write(struct raft_disk *d, uint64_t index)
 static void mark_in_thread(uv_work_t *work)
 {
     struct raft_disk *d = work->data;
+    if (d->reached_fd >= 0) {
+        (void)fdatasync(d->reached_fd); /* or a power cut would take the last half minute of it */
+    }
+
     uv_mutex_lock(&d->mark_lock);
     const uint64_t stored = d->stored;
     if (stored > d->mark) {

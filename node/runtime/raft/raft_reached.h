@@ -1,9 +1,9 @@
 /* raft_reached: how far a node's log has got, noted outside its Raft folder. A log that ends before
  * that was put back from a copy.
  *
- * The note is raised after an append is on disk, and is not synced, so it costs a commit no wait.
- * It is lowered and synced before the log is cut. So no crash leaves it ahead of the node's own
- * log. Its format is that of the mark in raft_check.h. */
+ * The note is raised after an append is on disk, and is synced later with the mark, so it costs a
+ * commit no wait. It is lowered and synced before the log is cut. So no crash leaves it ahead of
+ * the node's own log. Its format is that of the mark in raft_check.h. */
 #ifndef NODE_RUNTIME_RAFT_RAFT_REACHED_H
 #define NODE_RUNTIME_RAFT_RAFT_REACHED_H
 

@@ -31,7 +31,8 @@ struct entry {
     char sender[NAME_LEN];
 };
 
-/* The latest transaction. Until the thread is joined, it owns the database, `done` and `slow`. */
+/* The latest transaction. Until the thread is joined, it owns the database and its mark, `done` and
+ * `slow`. */
 struct commit {
     size_t bytes; /* at the front of the queue */
     uint64_t ticket;
@@ -287,6 +288,10 @@ static void write_commit(void *context)
     } else if (s->commit.slow > 0) {
         s->commit.slow--;
     }
+
+    if (s->commit.done && s->commit.counted) {
+        store_mark_committed(&s->file.mark);
+    }
     atomic_store(&s->commit.ended, true);
 }
 
@@ -332,10 +337,6 @@ static void end_commit(struct store *s, struct instant now,
             bool rolled_back = run(s, "ROLLBACK");
             ASSERT(rolled_back);
         }
-    }
-
-    if (done && s->commit.counted) {
-        store_mark_committed(&s->file.mark);
     }
 
     s->broken = !done;

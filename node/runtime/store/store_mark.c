@@ -21,6 +21,8 @@
 #define LINE_LEN 64
 #define SQL_LEN  256
 
+#define SYNC_EVERY_MS 500
+
 /* All zero: there is no mark, as before the first start. */
 struct place {
     uint64_t mark, commits, next;
@@ -222,7 +224,15 @@ void store_mark_committed(struct store_mark *m)
     m->commits++;
 
     /* With the planted bug, a check must find the lost commits, and not the next start. */
-    if (!PLANTED(DB_NOSYNC)) {
-        (void)write_file(m->fd, (struct place){.mark = m->mark, .commits = m->commits});
+    if (PLANTED(DB_NOSYNC)) {
+        return;
+    }
+
+    /* A failure leaves an earlier count, which is safe. */
+    const struct instant now = loop_now();
+    if (write_file(m->fd, (struct place){.mark = m->mark, .commits = m->commits}) &&
+        instant_reached(now, m->sync_at)) {
+        m->sync_at = instant_add(now, duration_ms(SYNC_EVERY_MS));
+        (void)fdatasync(m->fd);
     }
 }

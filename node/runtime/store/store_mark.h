@@ -6,12 +6,13 @@
  * database that has lost its write-ahead log.
  *
  * The file is one line, "1 MARK COMMITS NEXT": the format, and three numbers in hexadecimal. NEXT
- * is the mark that a start is about to store. The file follows a commit and is not synced then, so
- * it may be behind the database, but never ahead. */
+ * is the mark that a start is about to store. The file follows each commit, and is synced at most
+ * twice a second, so a power cut may leave it behind the database, but never ahead. */
 #ifndef NODE_RUNTIME_STORE_STORE_MARK_H
 #define NODE_RUNTIME_STORE_STORE_MARK_H
 
 #include "node/base/err.h"
+#include "node/runtime/os/loop.h"
 
 #include <sqlite3.h>
 #include <stdbool.h>
@@ -21,6 +22,7 @@ struct store_mark {
     int fd; /* of the file; -1: not open */
     sqlite3_stmt *count;
     uint64_t mark, commits;
+    struct instant sync_at;
 };
 
 /* Check the database against the folder `dir`, before anything is written to it. A copy passes only
@@ -39,7 +41,7 @@ void store_mark_deinit(struct store_mark *m);
 
 /* Count the transaction that is open. false: it must be rolled back. */
 bool store_mark_count(struct store_mark *m);
-/* That transaction is on disk. */
+/* That transaction is on disk. This may wait for the disk, as the commit has. */
 void store_mark_committed(struct store_mark *m);
 
 #endif
