@@ -84,8 +84,8 @@ static void take_aim(const char *cluster_or_null, const char *again, struct aim 
         (void)advice_add(ret->cluster_option, sizeof ret->cluster_option, cluster_or_null);
     }
 
-    snprintf(ret->up_options, sizeof ret->up_options, "%s",
-             begins_with(again, UP) ? again + strlen(UP) : "");
+    const size_t skipped = begins_with(again, UP) ? strlen(UP) : strlen(again);
+    snprintf(ret->up_options, sizeof ret->up_options, "%s", again + skipped);
 }
 
 void advice_about(const char *cluster_or_null, const char *again)
