@@ -76,6 +76,10 @@ says_all() {
     face_values "raft log" <<<"$("$REHOME" raft log --tail 1000 --json)" >>"$BATS_TEST_TMPDIR/face"
     "$REHOME" kill sub1 --quiet
     "$REHOME" start sub1 --quiet
+
+    # pgb is active now. Only the event of a record that it writes has a disposition.
+    has_written() { "$REHOME" events --node pgb --kind tcd_written --json | jq_true '.events != []'; }
+    eventually 60 has_written
     "$REHOME" kill pgb --how hang --quiet
     "$REHOME" forward 1005 1006 --quiet
     "$REHOME" config set note.kept=yes --quiet
