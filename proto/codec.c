@@ -80,10 +80,8 @@ static void *arena_alloc(void *data, size_t size)
     return a->bytes + at;
 }
 
-static void arena_free(void *data, void *pointer)
+static void arena_free(void *, void *)
 {
-    (void)data;
-    (void)pointer;
 }
 
 static void *unpack(const ProtobufCMessageDescriptor *descriptor, struct arena *arena,

@@ -138,11 +138,10 @@ static long long machine_number(const json_t *machine, const char *key)
     return json_integer_value(json_object_get(machine, key));
 }
 
-int command_bench(const struct options *o, struct view *s)
+int command_bench(const struct options *o, struct view *)
 {
     struct workdir workdir;
     char words[BENCH_WORDS_LEN];
-    (void)s;
 
     outcome_need(workdir_find(&workdir));
     outcome_need(workdir_make_folder(workdir.root));

@@ -506,9 +506,8 @@ static int play_range(const struct options *o, const char *command)
     return code;
 }
 
-int command_chaos(const struct options *o, struct view *view)
+int command_chaos(const struct options *o, struct view *)
 {
-    (void)view;
     static char command[ADVICE_MAX];
     outcome_need(workdir_find(&workdir));
 

@@ -139,9 +139,8 @@ const struct options_spec command_check_spec = {
               &keys.settings, NULL}},
     .args_max = 1};
 
-int command_check(const struct options *o, struct view *s)
+int command_check(const struct options *o, struct view *)
 {
-    (void)s;
     if (export_history) {
         return print_history(o);
     }
@@ -271,9 +270,8 @@ static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MA
     json_decref(verdict);
 }
 
-int command_report(const struct options *o, struct view *s)
+int command_report(const struct options *o, struct view *)
 {
-    (void)s;
     char path[WORKDIR_PATH_MAX] = "";
     if (lessons) {
         snprintf(path, sizeof path, "%s", output != NULL ? output : "classroom.html");

@@ -57,9 +57,8 @@ static int degrade(const struct options *o, struct view *s)
 
 #define OF_A_TARGET .args_doc = "TARGET", .args_min = 1, .args_max = 1, .fits = check_target
 
-static void check_disk(const struct options *o)
+static void check_disk(const struct options *)
 {
-    (void)o;
     choose("disk", "one of --full, --slow, --stall, --error, --read-only and --rot");
 }
 
@@ -88,9 +87,8 @@ int command_disk(const struct options *o, struct view *s)
     return degrade(o, s);
 }
 
-static void check_clock(const struct options *o)
+static void check_clock(const struct options *)
 {
-    (void)o;
     choose("clock", "--skew");
 }
 
@@ -109,9 +107,8 @@ int command_clock(const struct options *o, struct view *s)
     return degrade(o, s);
 }
 
-static void check_starve(const struct options *o)
+static void check_starve(const struct options *)
 {
-    (void)o;
     choose("starve", "either --cpu or --memory");
 }
 

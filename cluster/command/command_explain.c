@@ -23,9 +23,8 @@
 #define WORDS_LEN 256
 #define TEXT_LEN  2048
 
-static void print_word(const char *kind, const char *word, const char *text)
+static void print_word(const char *kind, const char *word, const char *)
 {
-    (void)text;
     printf("%s (%s)\n", word, explain_label(kind));
 }
 
@@ -48,9 +47,8 @@ const struct options_spec command_explain_spec = {
            "number of a verdict, an exit code. Without a WORD, lists the known words.",
     .args_max = WORDS_MAX};
 
-int command_explain(const struct options *o, struct view *s)
+int command_explain(const struct options *o, struct view *)
 {
-    (void)s;
     char word[WORDS_LEN] = "";
     if (o->args_n == 0) {
         return explain_everything(o->json);

@@ -370,10 +370,9 @@ static void add_again_command(char *text, size_t size)
     }
 }
 
-int command_impact(const struct options *o, struct view *s)
+int command_impact(const struct options *o, struct view *)
 {
     struct workdir workdir;
-    (void)s;
 
     outcome_need(workdir_find(&workdir));
     const char *word = find_site(o, &workdir);

@@ -25,9 +25,8 @@ static void print_cut(const struct view *s, const struct fault *f)
                  cut_net_word(f->cut.net), f->cut.reject ? "refused" : "lost");
 }
 
-static void check_options(const struct options *o)
+static void check_options(const struct options *)
 {
-    (void)o;
     if (drop && reject) {
         exit(outcome_error(OUTCOME_USAGE, NULL, "--drop or --reject, not both"));
     }
@@ -91,9 +90,8 @@ int command_partition(const struct options *o, struct view *s)
 static const char *fault_params_words[FAULT_PARAMS_PARTS];
 static struct fault_params params;
 
-static void check_params(const struct options *o)
+static void check_params(const struct options *)
 {
-    (void)o;
     if (degrade_common_params(fault_params_words, &params) == 0) {
         exit(outcome_error(OUTCOME_USAGE, "rehome slow --help",
                            "slow needs --latency, --jitter, --loss or --rate"));

@@ -547,9 +547,8 @@ const struct options_spec command_scenario_spec = {
     .args_min = 1,
     .args_max = 2};
 
-int command_scenario(const struct options *o, struct view *view)
+int command_scenario(const struct options *o, struct view *)
 {
-    (void)view;
     enum { LIST, SHOW, RUN } action = options_choice("action", o->args[0], "list|show|run");
     struct scenario_all all = {0};
     const struct scenario *s = NULL;

@@ -207,9 +207,8 @@ static void seed_done(void *context, uint64_t piece, const void *result, const c
     draw_bar(r);
 }
 
-static bool interrupted(void *context)
+static bool interrupted(void *)
 {
-    (void)context;
     return tick_interrupted();
 }
 
@@ -676,9 +675,8 @@ const struct options_spec command_sim_spec = {
 #endif
     }};
 
-int command_sim(const struct options *o, struct view *view)
+int command_sim(const struct options *o, struct view *)
 {
-    (void)view;
     static struct range r;
     struct scenario_all all = {0};
     const uint32_t jobs = options_jobs(words.jobs);

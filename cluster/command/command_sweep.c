@@ -166,9 +166,8 @@ static int run(struct sweep *s, bool json)
     return played != OUTCOME_DONE ? played : code;
 }
 
-int command_sweep(const struct options *o, struct view *view)
+int command_sweep(const struct options *o, struct view *)
 {
-    (void)view;
     TRY(read_options(o));
 
     struct sweep *s = memory_new(1, sizeof *s);

@@ -265,9 +265,8 @@ const struct options_spec command_topology_spec = {
     .args_max = 3};
 #undef ROW
 
-int command_topology(const struct options *o, struct view *s)
+int command_topology(const struct options *o, struct view *)
 {
-    (void)s;
     static struct topology topology;
     enum action action = (enum action)options_choice("action", o->args[0], "check|import|keys|new");
 

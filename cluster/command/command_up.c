@@ -271,9 +271,8 @@ static int verdict_code(const struct cluster *c, const json_t *verdict_or_null)
     return judge_outcome(verdict_or_null);
 }
 
-static void check_options(const struct options *o)
+static void check_options(const struct options *)
 {
-    (void)o;
     if (by_code && unjudged) {
         exit(outcome_error(OUTCOME_USAGE, "rehome down --verdict",
                            "--verdict or --no-report, not both"));

@@ -61,9 +61,8 @@ static void show(struct watching *w, const char *keys)
     screen_show(&w->frame);
 }
 
-static void each_event(void *context, const struct event *e, const char *line)
+static void each_event(void *context, const struct event *e, const char *)
 {
-    (void)line;
     struct watching *w = context;
 
     /* Skip events from before the last `up`. Those from other machines are all taken, because

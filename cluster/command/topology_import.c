@@ -46,9 +46,8 @@ static const struct {
 
 /* -- Reading -- */
 
-static bool is_wanted(void *export, const char *name)
+static bool is_wanted(void *, const char *name)
 {
-    (void)export;
     return export_tables_wanted(name);
 }
 

@@ -210,10 +210,9 @@ void sim_db_trim(struct sim_db *s, uint64_t outbox)
     insert(&s->queue, s->queue.n, &(struct item){.number = outbox, .trim = true});
 }
 
-static void on_commit(void *self, void *data, uint64_t number)
+static void on_commit(void *self, void *, uint64_t number)
 {
     struct sim_db *s = self;
-    (void)data;
     if (number == s->life) {
         s->ended = true;
         s->config.done(s->config.context, s->config.self);

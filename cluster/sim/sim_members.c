@@ -74,11 +74,9 @@ static void replace_disk_if_safe(struct sim_members *s, struct proc_id node)
 
 static void schedule_turn(struct sim_members *s);
 
-static void on_turn(void *self, void *data, uint64_t number)
+static void on_turn(void *self, void *, uint64_t)
 {
     struct sim_members *s = self;
-    (void)data;
-    (void)number;
 
     for (struct proc_id node = {1}; node.v <= PROCS_MAX; node.v++) {
         if (proc_set_has(s->leaving | s->joining, node)) {

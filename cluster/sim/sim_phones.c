@@ -39,11 +39,9 @@ static void rearm(struct phone *p)
     }
 }
 
-static void wake(void *self, void *data, uint64_t number)
+static void wake(void *self, void *, uint64_t)
 {
     struct phone *p = self;
-    (void)data;
-    (void)number;
     if (p->wake_us != now_of(p).us) {
         return;
     }

@@ -17,12 +17,8 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
 }
 
 /* Nothing to do: every living node counts as connected. */
-static void connect_to(void *context, enum link link, struct proc_id peer, bool on)
+static void connect_to(void *, enum link, struct proc_id, bool)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)on;
 }
 
 static void trace(void *context, const struct event *event)
@@ -51,11 +47,9 @@ static void update_links(struct sim_probe *l)
     }
 }
 
-static void on_due(void *self, void *data, uint64_t number)
+static void on_due(void *self, void *, uint64_t)
 {
     struct sim_probe *l = self;
-    (void)data;
-    (void)number;
 
     if (l->probe.rate > 0) {
         update_links(l);
@@ -104,11 +98,9 @@ static void set_timer(struct sim_probe *l)
     }
 }
 
-static void on_workload_due(void *self, void *data, uint64_t number)
+static void on_workload_due(void *self, void *, uint64_t)
 {
     struct sim_probe *l = self;
-    (void)data;
-    (void)number;
     if (!instant_reached(now_of(l), workload_deadline(&l->workload))) {
         return; /* whatever has moved the deadline has set a timer of its own */
     }
@@ -139,12 +131,10 @@ void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
     on_workload_due(l, NULL, 0);
 }
 
-static void on_answer_due(void *self, void *data, uint64_t number)
+static void on_answer_due(void *self, void *, uint64_t)
 {
     struct sim_probe *l = self;
     const struct sim_probe_answer first = l->answers[0];
-    (void)data;
-    (void)number;
 
     memmove(&l->answers[0], &l->answers[1], --l->answers_n * sizeof first);
 

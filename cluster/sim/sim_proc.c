@@ -130,10 +130,9 @@ static void ground_hang_up(void *context, enum link link, struct proc_id peer, b
 }
 
 static enum err ground_send(void *context, enum link link, struct proc_id peer, bool dialled,
-                            const char *routing, const struct codec_frame *frame)
+                            const char *, const struct codec_frame *frame)
 {
     struct sim_proc *p = context;
-    (void)routing;
     TRY(sim_net_send(p->shared->net, p->self, peer, link, dialled, frame));
 
     sim_proc_trace_sent(p, link, frame);
@@ -244,10 +243,9 @@ static void end_turn(struct sim_proc *p)
 
 static void resume(struct sim_proc *p);
 
-static void wake(void *self, void *data, uint64_t number)
+static void wake(void *self, void *, uint64_t number)
 {
     struct sim_proc *p = self;
-    (void)data;
     if (!p->alive || number != p->starts || p->wake_at != true_now(p)) {
         return;
     }
@@ -421,10 +419,9 @@ void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command)
     sim_proc_ask(p, &msg);
 }
 
-static void on_stored(void *context, struct proc_id self)
+static void on_stored(void *context, struct proc_id)
 {
     struct sim_proc *p = context;
-    (void)self;
     if (!p->alive) {
         return;
     }

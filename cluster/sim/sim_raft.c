@@ -333,13 +333,12 @@ static void complete_sends(struct sim_raft *r, int code)
     r->inside = false;
 }
 
-void sim_raft_receive(struct sim_raft *r, struct instant now, struct proc_id from,
-                      const uint8_t *bytes, size_t len)
+void sim_raft_receive(struct sim_raft *r, struct instant, struct proc_id from, const uint8_t *bytes,
+                      size_t len)
 {
     char address[SIM_MESSAGE_ADDRESS_LEN];
     struct raft_message message;
     ASSERT(!r->inside);
-    (void)now;
 
     if (!r->started || r->closing || sim_message_decode(bytes, len, address, &message) != ERR_OK) {
         r->stats.dropped++;

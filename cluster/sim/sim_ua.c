@@ -73,10 +73,9 @@ static uint32_t server_of(const struct sim_ua *ua, const struct wire_path *path)
     return i;
 }
 
-static void on_opened(void *self, struct instant now, const struct wire_path *path)
+static void on_opened(void *self, struct instant, const struct wire_path *path)
 {
     struct sim_ua *ua = self;
-    (void)now;
     if (server_of(ua, path) == ua->servers_n) {
         ua->config.wire.close(ua->config.wire_context, path->stream);
     }

@@ -221,11 +221,9 @@ static void deliver_packet(struct sim_wires_host *h, const struct packet *p)
     h->deliver(h->context, &event);
 }
 
-static void deliver_waiting(void *self, void *data, uint64_t number)
+static void deliver_waiting(void *, void *data, uint64_t)
 {
     struct sim_wires_host *h = data;
-    (void)self;
-    (void)number;
 
     while (h->waiting.first != NULL && !h->paused) {
         struct packet *p = queue_take(&h->waiting);
@@ -277,12 +275,11 @@ static bool passes(const struct end *from, const struct packet *p)
     return reaches(a, b) && (p->kind != PACKET_SYN || reaches(b, a));
 }
 
-static void on_due(void *self, void *data, uint64_t number)
+static void on_due(void *self, void *data, uint64_t)
 {
     struct sim_wires *w = self;
     struct end *from = data;
     const int64_t now_us = w->heap->now_us;
-    (void)number;
 
     /* The bytes that are due together travel in one segment. */
     const bool lost =
@@ -431,9 +428,8 @@ static void wire_close(void *context, uint32_t stream)
     forget(e);
 }
 
-static uint32_t wire_address_of(void *context, struct proc_id proc)
+static uint32_t wire_address_of(void *, struct proc_id proc)
 {
-    (void)context;
     return sim_wires_proc_ip(proc);
 }
 

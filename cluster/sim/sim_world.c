@@ -201,10 +201,9 @@ void sim_world_free(struct sim_world **world)
     *world = NULL;
 }
 
-static void on_start(void *self, void *data, uint64_t number)
+static void on_start(void *self, void *, uint64_t number)
 {
     struct sim_world *w = self;
-    (void)data;
     if (!sim_proc_alive(w->procs[number])) {
         sim_proc_start(w->procs[number]);
     }
@@ -273,9 +272,8 @@ bool sim_world_is_changing(const struct sim_world *w, struct proc_id node)
     return proc_set_has(w->members.leaving | w->members.joining, node);
 }
 
-static void on_restart(void *self, void *data, uint64_t number)
+static void on_restart(void *self, void *, uint64_t number)
 {
-    (void)data;
     sim_world_heal(self, &(struct sim_fault){.kind = FAULT_STOP, .target = {(uint16_t)number}});
 }
 

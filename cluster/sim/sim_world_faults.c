@@ -120,10 +120,9 @@ static void slow_all(struct sim_world *w, const struct sim_fault *f, int sign)
 
 /* Pause or resume a starved process, and schedule the next switch. `number` is nth * GUEST + the
  * process id. */
-static void on_starve_turn(void *self, void *data, uint64_t number)
+static void on_starve_turn(void *self, void *, uint64_t number)
 {
     struct sim_world *w = self;
-    (void)data;
     const struct starved *s = &w->starved[number % GUEST];
     struct sim_proc *p = w->procs[number % GUEST];
     if (s->nth != number / GUEST || !sim_proc_alive(p) ||

@@ -182,9 +182,8 @@ static long read_packed(void *source, char *bytes, size_t room)
     return got;
 }
 
-static la_ssize_t read_unpacked(struct archive *archive, void *gunzip, const void **ret_bytes)
+static la_ssize_t read_unpacked(struct archive *, void *gunzip, const void **ret_bytes)
 {
-    (void)archive;
     return gunzip_next(gunzip, ret_bytes);
 }
 

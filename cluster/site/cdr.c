@@ -219,9 +219,8 @@ static enum err take_row(void *context, const struct csv_table_row *row)
 /* ---- Files ---- */
 
 /* cmr_ files hold quality records, and Unified CM is still writing a file that begins with _. */
-static bool is_wanted(void *context, const char *name)
+static bool is_wanted(void *, const char *name)
 {
-    (void)context;
     return name[0] != '_' && strncasecmp(name, "cmr_", 4) != 0;
 }
 

@@ -266,9 +266,8 @@ static enum err take_sip_profile(const struct reading *r, struct export_row *row
     return ERR_OK;
 }
 
-static enum err take_user(const struct reading *r, struct export_row *row)
+static enum err take_user(const struct reading *r, struct export_row *)
 {
-    (void)row;
     const char *user = text_in(r, NAME);
     for (uint32_t i = 0; i < csv_table_count(r->cells, USER_DEVICES); i++) {
         TRY(add_control(r, user, keep(r, csv_table_nth(r->cells, USER_DEVICES, i))));

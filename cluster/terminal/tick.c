@@ -59,9 +59,8 @@ int64_t tick_starved_us(void)
     return longest_ns / 1000;
 }
 
-static void on_signal(int signal)
+static void on_signal(int)
 {
-    (void)signal;
     interrupted = 1;
 }
 

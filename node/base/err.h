@@ -37,10 +37,8 @@ enum err {
 const char *err_text(enum err err);
 
 /* Drop an error on purpose. `why` says why that is safe; it is for the reader. */
-static inline void err_ignore(enum err err, const char *why)
+static inline void err_ignore(enum err, const char *)
 {
-    (void)err;
-    (void)why;
 }
 
 /* Return from the calling function if `call` fails, with its result. That is an `enum err` or an

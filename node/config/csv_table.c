@@ -285,10 +285,9 @@ static void on_cell(void *text, size_t length, void *context)
     add_cell(context, text, length);
 }
 
-static void on_row_end(int terminator, void *context)
+static void on_row_end(int, void *context)
 {
     struct reading *r = context;
-    (void)terminator;
     r->row_ended = true;
 }
 

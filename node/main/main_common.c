@@ -128,9 +128,8 @@ static void parse_options(int argc, char **argv, struct main_options *ret_option
     argp_parse(&argp, argc, argv, 0, NULL, ret_options);
 }
 
-static void on_signal(uv_signal_t *handle, int signum)
+static void on_signal(uv_signal_t *, int signum)
 {
-    (void)handle;
     log_line(LOG_INFO, "event=stop signal=%d", signum);
     driver_stop(served);
 }
@@ -138,11 +137,8 @@ static void on_signal(uv_signal_t *handle, int signum)
 /* Read this process's clock skew from its file. Linux has one wall clock for all processes, so
  * `rehome clock` (deploy/faults/clock) writes the skew to that file and sends SIGURG, which a
  * process without a handler ignores. */
-static void on_clock_set(uv_signal_t *handle, int signum)
+static void on_clock_set(uv_signal_t *, int)
 {
-    (void)handle;
-    (void)signum;
-
     int64_t skew_us = 0;
     FILE *f = fopen(skew_path, "re");
     if (f != NULL) {

@@ -137,9 +137,8 @@ static void on_failed(void *context, enum err why, const char *what)
     p->node->ended = true;
 }
 
-static void on_waits(void *context, const char *what)
+static void on_waits(void *, const char *what)
 {
-    (void)context;
     log_line(LOG_WARN, "event=raft_waits what=\"%s\"", what);
 }
 

@@ -2,10 +2,9 @@
 
 #include <stdio.h>
 
-static void start(void *self, struct instant now)
+static void start(void *self, struct instant)
 {
     struct desktop_server *s = self;
-    (void)now;
 
     s->world->listen(s->world->context, LINK_OPERATOR, true);
     if (s->administers) {
@@ -55,10 +54,9 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
 }
 
 static void link_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                      enum reason reason)
+                      enum reason)
 {
     struct desktop_server *s = self;
-    (void)reason;
     if (link == LINK_DESKTOP && !s->administers) {
         finesse_link(&s->finesse, now, peer, false);
     }

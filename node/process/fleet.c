@@ -680,9 +680,8 @@ static void fleet_tick(void *self, struct instant now)
     own_clients_tick(f->clients, now);
 }
 
-static void fleet_opened(void *self, struct instant now, const struct wire_path *path)
+static void fleet_opened(void *self, struct instant, const struct wire_path *path)
 {
-    (void)now;
     own_clients_opened(((struct fleet *)self)->clients, path);
 }
 

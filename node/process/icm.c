@@ -114,10 +114,9 @@ static void link_up(void *self, struct instant now, enum link link, struct proc_
 }
 
 static void link_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                      enum reason reason)
+                      enum reason)
 {
     struct icm_process *p = self;
-    (void)reason;
     if (link != LINK_OPERATOR) {
         mds_link_down(&p->mds, now, link, peer);
     }

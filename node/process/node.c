@@ -51,10 +51,9 @@ enum err node_propose(struct node *n, const struct msg_command *command, uint64_
     return propose(n, TAG_OPERATOR, command, ticket);
 }
 
-static enum err callmanager_propose(void *context, struct instant now,
+static enum err callmanager_propose(void *context, struct instant,
                                     const struct msg_command *command, uint64_t tag)
 {
-    (void)now;
     return propose(context, TAG_CALLMANAGER, command, tag);
 }
 
@@ -259,10 +258,8 @@ static void on_changed(void *context, struct instant now, const struct registry_
     }
 }
 
-static void on_read(void *context, struct instant now, uint64_t tag, enum reason reason,
-                    uint64_t index)
+static void on_read(void *context, struct instant, uint64_t tag, enum reason reason, uint64_t index)
 {
-    (void)now;
     node_op_read(context, tag, reason, index);
 }
 

@@ -12,10 +12,9 @@ void recorder_init(struct recorder *r, const struct topology *topology, const st
     workload_init(&r->workload, topology, world);
 }
 
-static void start(void *self, struct instant now)
+static void start(void *self, struct instant)
 {
     struct recorder *r = self;
-    (void)now;
     r->world->listen(r->world->context, LINK_OPERATOR, true);
 }
 
@@ -91,21 +90,19 @@ static void message(void *self, struct instant now, enum link link, struct proc_
     }
 }
 
-static void link_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void link_up(void *self, struct instant, enum link link, struct proc_id peer)
 {
     struct recorder *r = self;
-    (void)now;
     if (link == LINK_OPERATOR) {
         probe_link(&r->probe, peer, true);
         workload_link(&r->workload, peer, true);
     }
 }
 
-static void link_down(void *self, struct instant now, enum link link, struct proc_id peer,
+static void link_down(void *self, struct instant, enum link link, struct proc_id peer,
                       enum reason reason)
 {
     struct recorder *r = self;
-    (void)now;
     if (link != LINK_OPERATOR) {
         return;
     }

@@ -415,9 +415,9 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
     return r->io_send(io, req, &fixed, cb);
 }
 
-static void on_heartbeat_sent(struct raft_io_send *req, int status)
+static void on_heartbeat_sent(struct raft_io_send *req, int)
 {
-    (void)status; /* the next regular heartbeat carries the same commit index */
+    /* A failure does no harm: the next regular heartbeat carries the same commit index. */
     raft_free(req);
 }
 

@@ -330,10 +330,8 @@ static void receive(struct media *m)
     }
 }
 
-static void on_readable(uv_poll_t *poll, int status, int events)
+static void on_readable(uv_poll_t *poll, int, int)
 {
-    (void)status;
-    (void)events;
     receive(poll->data);
 }
 

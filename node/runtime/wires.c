@@ -503,11 +503,9 @@ enum err wires_listen(struct wires *w, uint16_t number, bool datagrams, bool on)
 
 /* -- Start and stop. -- */
 
-static void on_ready(uv_poll_t *poll, int status, int events)
+static void on_ready(uv_poll_t *poll, int, int)
 {
     struct wires *w = poll->data;
-    (void)status;
-    (void)events;
     w->ready = true;
 }
 

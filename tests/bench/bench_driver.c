@@ -40,36 +40,24 @@ static void on_start(void *self, struct instant now)
     s->due = now;
 }
 
-static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
-                       const struct msg *msg)
+static void on_message(void *self, struct instant, enum link, struct proc_id, const struct msg *msg)
 {
     struct sender *s = self;
-    (void)now;
-    (void)link;
-    (void)peer;
     s->out_of_order += msg->sdl_snapshot.device.v != s->expected++;
     s->heard++;
 }
 
-static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void on_up(void *self, struct instant, enum link, struct proc_id)
 {
     struct sender *s = self;
-    (void)now;
-    (void)link;
-    (void)peer;
     s->up = true;
     s->next = 1;
     s->expected = 1;
 }
 
-static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                    enum reason reason)
+static void on_down(void *self, struct instant, enum link, struct proc_id, enum reason)
 {
     struct sender *s = self;
-    (void)now;
-    (void)link;
-    (void)peer;
-    (void)reason;
     s->up = false;
 }
 

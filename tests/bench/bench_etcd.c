@@ -57,12 +57,11 @@ static int64_t now_us(void)
 }
 
 /* Writes a put as large as a registration: a device name as the key, and an 8-byte counter. */
-static ssize_t on_body(nghttp2_session *s, int32_t stream, uint8_t *buf, size_t room,
-                       uint32_t *flags, nghttp2_data_source *source, void *context)
+static ssize_t on_body(nghttp2_session *, int32_t, uint8_t *buf, size_t room, uint32_t *flags,
+                       nghttp2_data_source *source, void *)
 {
     const size_t len = reading ? GET_LEN : BODY_LEN;
     char body[2 * BODY_LEN] = {[4] = (char)(len - 5)};
-    (void)s, (void)stream, (void)context;
     need(room >= BODY_LEN, "the window of the connection is full");
     snprintf(body + 5, sizeof body - 5, "\n\017SEP%012d\022\010%08zu",
              reading ? 0 : (int)((struct put *)source->ptr - clients), done);
@@ -97,22 +96,19 @@ static void put(struct put *p)
          "cannot send");
 }
 
-static int on_header(nghttp2_session *s, const nghttp2_frame *frame, const uint8_t *name,
-                     size_t name_len, const uint8_t *value, size_t value_len, uint8_t flags,
-                     void *context)
+static int on_header(nghttp2_session *s, const nghttp2_frame *frame, const uint8_t *name, size_t,
+                     const uint8_t *value, size_t value_len, uint8_t, void *)
 {
     struct put *p = nghttp2_session_get_stream_user_data(s, frame->hd.stream_id);
-    (void)name_len, (void)flags, (void)context;
     if (strcmp((const char *)name, "grpc-status") == 0) {
         p->good = value_len == 1 && value[0] == '0';
     }
     return 0;
 }
 
-static int on_close(nghttp2_session *s, int32_t stream, uint32_t error, void *context)
+static int on_close(nghttp2_session *s, int32_t stream, uint32_t, void *)
 {
     struct put *p = nghttp2_session_get_stream_user_data(s, stream);
-    (void)error, (void)context;
     waiting--;
     if (p->good) {
         took_us[done++] = now_us() - p->sent_us;

@@ -8,9 +8,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-static bool is_agent(void *context, const struct cdr_parties *parties)
+static bool is_agent(void *, const struct cdr_parties *parties)
 {
-    (void)context;
     return parties->to[0] == 'A';
 }
 

@@ -4,9 +4,8 @@
 
 #include <stdlib.h>
 
-static void on_record(void *context, const struct leg_entry *record)
+static void on_record(void *, const struct leg_entry *record)
 {
-    (void)context;
     ASSERT(record->call.v != 0);
     ASSERT(record->end.us >= record->begin.us);
 }

@@ -45,10 +45,9 @@ static struct {
     struct call_data data[CALLS];
 } around;
 
-static void on_send(void *context, const struct wire_path *path, const void *bytes, size_t length)
+static void on_send(void *, const struct wire_path *path, const void *bytes, size_t length)
 {
     static struct ged188_message m;
-    (void)context;
     ASSERT(around.open[path->stream]);
 
     const uint32_t version = server.sessions[path->stream].version;
@@ -56,24 +55,19 @@ static void on_send(void *context, const struct wire_path *path, const void *byt
     ASSERT(!ged188_layout_is_request(m.type));
 }
 
-static void on_close(void *context, uint32_t stream)
+static void on_close(void *, uint32_t stream)
 {
-    (void)context;
     ASSERT(around.open[stream]);
     around.open[stream] = false;
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *event)
 {
-    (void)context;
     ASSERT(codec_text_is_clean(event->text));
 }
 
-static enum reason on_request(void *context, struct agent_id agent, enum agent_request request,
-                              uint32_t code)
+static enum reason on_request(void *context, struct agent_id agent, enum agent_request, uint32_t)
 {
-    (void)request;
-    (void)code;
     ASSERT(topology_driven(&topology, agent));
     return tape_below(context, 4) == 0 ? REASON_BAD_STATE : REASON_NONE;
 }
@@ -85,16 +79,14 @@ static enum reason on_press(void *context, const struct msg_desktop_control *key
     return tape_below(context, 4) == 0 ? REASON_FULL : REASON_NONE;
 }
 
-static enum reason on_wrapup(void *context, const struct msg_desktop_wrapup *data)
+static enum reason on_wrapup(void *, const struct msg_desktop_wrapup *data)
 {
-    (void)context;
     ASSERT(topology_driven(&topology, data->agent) && codec_text_is_clean(data->text));
     return REASON_NONE;
 }
 
-static enum reason on_set(void *context, struct call_id call, const struct call_variable *v)
+static enum reason on_set(void *, struct call_id call, const struct call_variable *v)
 {
-    (void)context;
     ASSERT(codec_text_is_clean(v->name) && codec_text_is_clean(v->value));
 
     const bool fits = call_data_set(&around.data[call.v % CALLS], v);
@@ -102,9 +94,8 @@ static enum reason on_set(void *context, struct call_id call, const struct call_
     return REASON_NONE;
 }
 
-static const struct call_data *on_variables(void *context, struct call_id call)
+static const struct call_data *on_variables(void *, struct call_id call)
 {
-    (void)context;
     return &around.data[call.v % CALLS];
 }
 

@@ -90,10 +90,9 @@ static enum err on_dial(void *context, enum link link, struct proc_id peer)
     return ERR_OK;
 }
 
-static void on_hang_up(void *context, enum link link, struct proc_id peer, bool linger)
+static void on_hang_up(void *context, enum link link, struct proc_id peer, bool)
 {
     struct end *s = context;
-    (void)linger;
     ASSERT(s->dials[link][peer.v]);
     s->dials[link][peer.v] = false;
 }
@@ -145,11 +144,8 @@ static void on_down(void *context, enum link link, struct proc_id peer, enum rea
     s->reported_up[link][peer.v] = false;
 }
 
-static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
+static void on_rejected(void *, enum link, struct proc_id, enum err why)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
     ASSERT(why != ERR_OK);
 }
 

@@ -13,9 +13,8 @@ static struct sip_edge edge;
 static struct instant now;
 static struct msg answer; /* of the CallManager, which grants every claim */
 
-static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void on_send(void *, enum link, struct proc_id, const struct msg *msg)
 {
-    (void)context, (void)link, (void)peer;
     if (msg->kind == MSG_STATION_REGISTER) {
         answer.kind = MSG_STATION_REGISTERED;
         answer.station_registered =
@@ -25,20 +24,17 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     }
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *)
 {
-    (void)context, (void)event;
 }
 
-static void on_listen(void *context, uint16_t port, bool datagrams, bool on)
+static void on_listen(void *, uint16_t, bool, bool)
 {
-    (void)context, (void)port, (void)datagrams, (void)on;
 }
 
 /* Whatever came in, what goes out is a pong or exactly one message. */
-static void on_bytes(void *context, const struct wire_path *path, const void *bytes, size_t length)
+static void on_bytes(void *, const struct wire_path *, const void *bytes, size_t length)
 {
-    (void)context, (void)path;
     size_t framed = 0;
     const enum sip_framed how = sip_message_frame((struct sip_text){bytes, length}, &framed);
     ASSERT(length == 2 || (how == SIP_FRAMED_WHOLE && framed == length));
@@ -51,26 +47,22 @@ static void on_bytes(void *context, const struct wire_path *path, const void *by
     }
 }
 
-static void on_close(void *context, uint32_t stream)
+static void on_close(void *, uint32_t)
 {
-    (void)context, (void)stream;
 }
 
-static uint32_t address(void *context)
+static uint32_t address(void *)
 {
-    (void)context;
     return LOOPBACK + 1;
 }
 
-static bool may_work(void *node, struct instant at)
+static bool may_work(void *, struct instant)
 {
-    (void)node, (void)at;
     return true;
 }
 
-static void secret_of(void *secrets, struct device_id phone, char ret[SIP_SECRET_LEN])
+static void secret_of(void *, struct device_id, char ret[SIP_SECRET_LEN])
 {
-    (void)secrets, (void)phone;
     snprintf(ret, SIP_SECRET_LEN, "s");
 }
 

@@ -49,17 +49,14 @@ static void on_listen(void *context, enum link link, bool on)
     }
 }
 
-static void on_connect(void *context, enum link link, struct proc_id peer, bool on)
+static void on_connect(void *, enum link link, struct proc_id peer, bool)
 {
-    (void)context;
     ASSERT(link != LINK_LOCAL);
     ASSERT(proc_id_some(peer));
-    (void)on;
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *event)
 {
-    (void)context;
     ASSERT(event->kind != EVENT_NONE);
     ASSERT(event->kind < EVENT_COUNT);
     ASSERT(memchr(event->text, '\0', sizeof event->text) != NULL);
@@ -72,10 +69,8 @@ static uint64_t on_store(void *context, const struct msg *msg)
     return ++h->tickets;
 }
 
-static void on_trim(void *context, uint64_t outbox)
+static void on_trim(void *, uint64_t)
 {
-    (void)context;
-    (void)outbox;
 }
 
 static void on_media(void *context, const struct media_order *order)
@@ -84,18 +79,13 @@ static void on_media(void *context, const struct media_order *order)
     h->media[h->media_n++ % HOSTILE_MEDIA_MAX] = *order;
 }
 
-static void on_rows(void *context, struct world_rows *ret_rows)
+static void on_rows(void *, struct world_rows *ret_rows)
 {
-    (void)context;
     *ret_rows = (struct world_rows){0};
 }
 
-static bool on_row_after(void *context, int64_t after, const int64_t held[2], struct msg *ret_msg)
+static bool on_row_after(void *, int64_t, const int64_t[2], struct msg *)
 {
-    (void)context;
-    (void)after;
-    (void)held;
-    (void)ret_msg;
     return false;
 }
 

@@ -48,11 +48,8 @@ static struct pending *add_pending(struct raft_io *io)
     return b;
 }
 
-static int io_init(struct raft_io *io, raft_id id, const char *address)
+static int io_init(struct raft_io *, raft_id, const char *)
 {
-    (void)io;
-    (void)id;
-    (void)address;
     return 0;
 }
 
@@ -82,10 +79,8 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
     return 0;
 }
 
-static int io_start(struct raft_io *io, unsigned ms, raft_io_tick_cb tick, raft_io_recv_cb recv)
+static int io_start(struct raft_io *io, unsigned, raft_io_tick_cb tick, raft_io_recv_cb)
 {
-    (void)ms;
-    (void)recv;
     of(io)->tick = tick;
     return 0;
 }
@@ -129,10 +124,8 @@ static int io_bootstrap(struct raft_io *io, const struct raft_configuration *con
     return 0;
 }
 
-static int io_recover(struct raft_io *io, const struct raft_configuration *conf)
+static int io_recover(struct raft_io *, const struct raft_configuration *)
 {
-    (void)io;
-    (void)conf;
     return RAFT_IOERR;
 }
 
@@ -149,40 +142,33 @@ static int io_set_vote(struct raft_io *io, raft_id id)
     return 0;
 }
 
-static int io_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *message,
+static int io_send(struct raft_io *io, struct raft_io_send *req, const struct raft_message *,
                    raft_io_send_cb cb)
 {
     struct pending *b = add_pending(io);
-    (void)message;
     b->send = req;
     b->sent = cb;
     return 0;
 }
 
-static int io_append(struct raft_io *io, struct raft_io_append *req,
-                     const struct raft_entry entries[], unsigned n, raft_io_append_cb cb)
+static int io_append(struct raft_io *io, struct raft_io_append *req, const struct raft_entry[],
+                     unsigned, raft_io_append_cb cb)
 {
     struct pending *b = add_pending(io);
-    (void)entries;
-    (void)n;
     b->append = req;
     b->appended = cb;
     return 0;
 }
 
-static int io_truncate(struct raft_io *io, raft_index index)
+static int io_truncate(struct raft_io *, raft_index)
 {
-    (void)io;
-    (void)index;
     return 0;
 }
 
-static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapshot_put *req,
-                           const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb cb)
+static int io_snapshot_put(struct raft_io *io, unsigned, struct raft_io_snapshot_put *req,
+                           const struct raft_snapshot *, raft_io_snapshot_put_cb cb)
 {
     struct pending *b = add_pending(io);
-    (void)trailing;
-    (void)snapshot;
     b->put = req;
     b->stored = cb;
     return 0;

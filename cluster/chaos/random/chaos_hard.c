@@ -186,9 +186,8 @@ static void draw_clock_steps(struct hard *h, const struct pattern *p)
 }
 
 /* Clients still reach the node, which has no majority. Afterwards it needs a snapshot. */
-static void draw_isolation(struct hard *h, const struct pattern *p)
+static void draw_isolation(struct hard *h, const struct pattern *)
 {
-    (void)p;
     add(h, entry_of(FAULT_PARTITION, "phones:callmanager", CUT_PARTS_NODES), beats(h, 2, 4));
 }
 
@@ -240,9 +239,8 @@ static void draw_lossy_links(struct hard *h, const struct pattern *p)
 }
 
 /* Requests time out and are repeated while the first copy is still on its way. */
-static void draw_slow_links(struct hard *h, const struct pattern *p)
+static void draw_slow_links(struct hard *h, const struct pattern *)
 {
-    (void)p;
     const int64_t lease_ms = duration_to_ms(h->topology->timers.lease_grant);
     const int64_t ms = rand_between(&h->rand, lease_ms / 2 + 1, 2 * lease_ms);
     struct scenario_entry e = entry_of(FAULT_SLOW, "leader", CUT_PARTS_NODES);

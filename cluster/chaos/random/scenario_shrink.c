@@ -92,9 +92,8 @@ static void try_done(void *context, uint64_t nth, const void *result, const char
     }
 }
 
-static bool interrupted(void *context)
+static bool interrupted(void *)
 {
-    (void)context;
     return tick_interrupted();
 }
 

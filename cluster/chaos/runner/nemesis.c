@@ -80,9 +80,8 @@ static int64_t aiming_from_us(const struct nemesis *n)
     return INT64_MAX;
 }
 
-static void take_event(void *context, const struct event *e, const char *line)
+static void take_event(void *context, const struct event *e, const char *)
 {
-    (void)line;
     struct nemesis *n = context;
     fault_lines_take(&n->ticker, e);
 

@@ -15,9 +15,8 @@
 #define NOTICE_MS 200
 #define NAP_MS    100 /* the longest sleep between two checks for an interrupt */
 
-static int64_t now_us(void *context)
+static int64_t now_us(void *)
 {
-    (void)context;
     return tick_now_us();
 }
 

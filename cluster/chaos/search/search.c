@@ -76,12 +76,10 @@ static void on_crash(void *context, uint64_t piece, void *state, const char *mes
     end_trial(state, s->first + piece * batch_size(s), &crash);
 }
 
-static void on_done(void *context, uint64_t piece, const void *state, const char *message)
+static void on_done(void *context, uint64_t, const void *state, const char *)
 {
     struct search *s = context;
     const struct batch *b = state;
-    (void)piece;
-    (void)message;
 
     s->done += b->played;
     s->memory_kib = max(s->memory_kib, b->memory_kib);
@@ -97,9 +95,8 @@ static void on_done(void *context, uint64_t piece, const void *state, const char
     }
 }
 
-static bool interrupted(void *context)
+static bool interrupted(void *)
 {
-    (void)context;
     return tick_interrupted();
 }
 

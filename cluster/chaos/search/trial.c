@@ -96,10 +96,8 @@ static void print_settings(FILE *out, const struct trial_settings *s)
     }
 }
 
-static bool keeps_no_zero(const char *key, const void *mapping)
+static bool keeps_no_zero(const char *, const void *)
 {
-    (void)key;
-    (void)mapping;
     return false;
 }
 

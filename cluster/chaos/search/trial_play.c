@@ -38,10 +38,9 @@ static const struct scenario_step *next_step(void *context, struct scenario_step
     return &expanded[p->played++];
 }
 
-static void on_limit(int signal)
+static void on_limit(int)
 {
     static const char words[] = "a server is caught in a loop\n";
-    (void)signal;
     _exit(write(STDERR_FILENO, words, sizeof words - 1) > 0 ? 1 : 2);
 }
 

@@ -305,12 +305,11 @@ static bool goes_on(struct walk *w, const struct job *job)
 }
 
 /* This runs in the child, and again from where it was after each crash. */
-static void run_walk(void *context, uint64_t piece, void *state)
+static void run_walk(void *context, uint64_t, void *state)
 {
     const struct job *job = context;
     struct walk *w = state;
     struct trial_result result;
-    (void)piece;
     sim_pages_recycle();
 
     if (w->least.played == 0) {
@@ -327,26 +326,21 @@ static void run_walk(void *context, uint64_t piece, void *state)
     }
 }
 
-static void on_crash(void *context, uint64_t piece, void *state, const char *message)
+static void on_crash(void *, uint64_t, void *state, const char *message)
 {
     const struct trial_result crash = {.failure = trial_play_crash(message)};
-    (void)context;
-    (void)piece;
     consider(state, &crash);
 }
 
-static void on_done(void *context, uint64_t piece, const void *state, const char *message)
+static void on_done(void *context, uint64_t, const void *state, const char *)
 {
     const struct job *job = context;
     const struct walk *w = state;
-    (void)piece;
-    (void)message;
     *job->ret = w->least;
 }
 
-static bool interrupted(void *context)
+static bool interrupted(void *)
 {
-    (void)context;
     return tick_interrupted();
 }
 

@@ -12,15 +12,13 @@
 #include <stdio.h>
 #include <string.h>
 
-static bool always(const struct topology *t)
+static bool always(const struct topology *)
 {
-    (void)t;
     return true;
 }
 
-static bool never(const struct topology *t)
+static bool never(const struct topology *)
 {
-    (void)t;
     return false;
 }
 

@@ -56,10 +56,9 @@ struct leg_reader {
     struct run_figures *figures;
 };
 
-static void take_leg(void *leg_reader, int64_t id, struct history_leg *leg)
+static void take_leg(void *leg_reader, int64_t, struct history_leg *leg)
 {
     const struct leg_reader *r = leg_reader;
-    (void)id;
     if (leg->begin_us >= r->whole->from_us && load_cut_leg(leg, r->whole->until_us)) {
         run_figures_take_leg(r->figures, leg);
     }

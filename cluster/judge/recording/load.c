@@ -243,10 +243,9 @@ static void choose_rows(const struct run_outline *s, const struct history *h, in
     free(stored.at);
 }
 
-static void take_row(void *load, int64_t id, struct history_row *row)
+static void take_row(void *load, int64_t, struct history_row *row)
 {
     struct load *l = load;
-    (void)id;
     l->rows[l->history.rows_n++] = *row;
 }
 

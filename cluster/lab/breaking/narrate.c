@@ -334,10 +334,9 @@ static void take_figures(struct narrate *u, const struct event *e)
     dropped_calls_take(&u->dropped, &u->effects.state, e);
 }
 
-static void each_event(void *context, const struct event *e, const char *line)
+static void each_event(void *context, const struct event *e, const char *)
 {
     struct narrate *u = context;
-    (void)line;
     const bool echo = node_deaths_is_echo(&u->deaths, e);
     if (e->at.us < u->printed_from_us || echo) {
         take_figures(u, e);

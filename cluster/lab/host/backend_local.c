@@ -7,29 +7,23 @@
 #include <stdio.h>
 #include <string.h>
 
-static int permitted(const char *instead)
+static int permitted(const char *)
 {
-    (void)instead;
     return OUTCOME_DONE;
 }
 
-static int do_nothing(const struct cluster *c)
+static int do_nothing(const struct cluster *)
 {
-    (void)c;
     return OUTCOME_DONE;
 }
 
-static int remove_nothing(const struct cluster *c, bool destroy)
+static int remove_nothing(const struct cluster *, bool)
 {
-    (void)c;
-    (void)destroy;
     return OUTCOME_DONE;
 }
 
-static enum err enter_nothing(const struct cluster *c, struct proc_id id)
+static enum err enter_nothing(const struct cluster *, struct proc_id)
 {
-    (void)c;
-    (void)id;
     return ERR_OK;
 }
 

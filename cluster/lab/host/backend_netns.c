@@ -89,9 +89,9 @@ static int reserve(struct cluster *c, const struct backend_place *place, int *re
     return OUTCOME_DONE;
 }
 
-static int remove_network(const struct cluster *c, bool destroy)
+/* There is nothing more to destroy: this backend keeps no data outside the cluster's folder. */
+static int remove_network(const struct cluster *c, bool)
 {
-    (void)destroy; /* this backend keeps no data outside the cluster's folder */
     struct network n = network(c);
     struct subprocess_output output;
     rootless_end(c);

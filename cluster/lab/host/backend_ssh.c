@@ -26,9 +26,8 @@
 
 /* -- Setting up and removing. -- */
 
-static int permitted(const char *instead)
+static int permitted(const char *)
 {
-    (void)instead;
     static const char *const ssh[] = {"ssh", "-V", NULL};
     struct subprocess_output output;
     if (subprocess_run(ssh, NULL, "", &output) != ERR_OK) {
@@ -77,25 +76,20 @@ static int remove_deployed(const struct cluster *c, bool destroy)
 
 /* The machines belong to Vagrant, and backend_ssh's `remove` cleans up what was deployed on
  * them. */
-static int remove_nothing(const struct cluster *c, bool destroy)
+static int remove_nothing(const struct cluster *, bool)
 {
-    (void)c;
-    (void)destroy;
     return OUTCOME_DONE;
 }
 
-static int visit_nothing(const struct cluster *c)
+static int visit_nothing(const struct cluster *)
 {
-    (void)c;
     return OUTCOME_DONE;
 }
 
 /* -- What can be broken. -- */
 
-static void put_addresses(FILE *out, const struct cluster *c, struct proc_id id,
-                          const void *context)
+static void put_addresses(FILE *out, const struct cluster *c, struct proc_id id, const void *)
 {
-    (void)context;
     const uint32_t host = topology_proc_of(&c->topology, id)->host;
     fprintf(out, "VISIBLE=%s.%u PRIVATE=%s.%u TABLE=" PLUG_TABLE "\n", c->block, host,
             c->private_block, host, host);

@@ -532,11 +532,8 @@ static struct {
     int error;
 } first_failure;
 
-static int remove_one(const char *path, const struct stat *st, int kind, struct FTW *walk)
+static int remove_one(const char *path, const struct stat *, int, struct FTW *)
 {
-    (void)st;
-    (void)kind;
-    (void)walk;
     if (remove(path) != 0 && errno != ENOENT && first_failure.error == 0) {
         first_failure.error = errno;
         snprintf(first_failure.path, sizeof first_failure.path, "%s", path);

@@ -410,9 +410,8 @@ int rebuild_write(struct rebuild *r, const struct stored_logs *logs, struct memb
     return disk_loss_release(c);
 }
 
-static bool has_leader(const struct rebuild *r, uint64_t any, uint64_t index)
+static bool has_leader(const struct rebuild *r, uint64_t, uint64_t index)
 {
-    (void)any;
     const struct proc_id leader = r->status.leader;
     return proc_id_some(leader) && r->status.commit >= index &&
            r->status.procs[leader.v - 1].node.lease;

@@ -66,9 +66,8 @@ static int unmount(const char *folder)
 }
 
 /* The kernel caches a file's size for a second; make it fetch the size again after a power loss. */
-static int refresh_attributes(const char *path, const struct stat *known, int kind)
+static int refresh_attributes(const char *path, const struct stat *, int)
 {
-    (void)known, (void)kind;
     struct statx st;
     (void)statx(AT_FDCWD, path, AT_STATX_FORCE_SYNC, STATX_BASIC_STATS, &st);
     return 0;

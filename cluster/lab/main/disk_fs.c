@@ -84,10 +84,9 @@ static void wait_for_medium(void)
     }
 }
 
-static int on_ioctl(const char *path, unsigned command, void *arg, struct fuse_file_info *file,
-                    unsigned flags, void *data)
+static int on_ioctl(const char *, unsigned command, void *, struct fuse_file_info *, unsigned,
+                    void *data)
 {
-    (void)path, (void)arg, (void)file, (void)flags;
     struct disk_fs_order *order = data;
     if (command != DISK_FS_ORDER) {
         return -ENOTTY;
@@ -193,15 +192,13 @@ static int on_open(const char *path, struct fuse_file_info *file)
     return on_create(path, 0, file);
 }
 
-static int on_release(const char *path, struct fuse_file_info *file)
+static int on_release(const char *, struct fuse_file_info *file)
 {
-    (void)path;
     return fuse_result(close(fd_of(file)));
 }
 
-static int on_read(const char *path, char *bytes, size_t n, off_t at, struct fuse_file_info *file)
+static int on_read(const char *, char *bytes, size_t n, off_t at, struct fuse_file_info *file)
 {
-    (void)path;
     return fuse_result(pread(fd_of(file), bytes, n, at));
 }
 
@@ -213,9 +210,8 @@ static bool was_just_synced(const struct fuse_file_info *file)
     return atomic_compare_exchange_strong(&disk.synced_fd, &fd, 0);
 }
 
-static int on_fsync(const char *path, int data_only, struct fuse_file_info *file)
+static int on_fsync(const char *, int data_only, struct fuse_file_info *file)
 {
-    (void)path;
     if (!is_handle_spared(file) && !was_just_synced(file)) {
         wait_for_medium();
     }
@@ -256,9 +252,8 @@ static int on_write(const char *path, const char *bytes, size_t n, off_t at,
     return written;
 }
 
-static int on_fallocate(const char *path, int mode, off_t at, off_t n, struct fuse_file_info *file)
+static int on_fallocate(const char *, int mode, off_t at, off_t n, struct fuse_file_info *file)
 {
-    (void)path;
     if (refuses(is_handle_spared(file), true)) {
         return -errno;
     }
@@ -346,10 +341,9 @@ static int on_link(const char *from, const char *to)
         linkat(disk.under, relative_path(from), disk.under, relative_path(to), AT_EMPTY_PATH));
 }
 
-static int on_readdir(const char *path, void *list, fuse_fill_dir_t add, off_t at,
-                      struct fuse_file_info *file, enum fuse_readdir_flags flags)
+static int on_readdir(const char *path, void *list, fuse_fill_dir_t add, off_t,
+                      struct fuse_file_info *, enum fuse_readdir_flags)
 {
-    (void)at, (void)file, (void)flags;
     struct dirent **entries = NULL;
     int n = fuse_result(scandirat(disk.under, relative_path(path), &entries, NULL, NULL));
 
@@ -364,9 +358,8 @@ static int on_readdir(const char *path, void *list, fuse_fill_dir_t add, off_t a
     return min(n, 0);
 }
 
-static int on_fsyncdir(const char *path, int data_only, struct fuse_file_info *file)
+static int on_fsyncdir(const char *path, int, struct fuse_file_info *)
 {
-    (void)data_only, (void)file;
     int fd = openat(disk.under, relative_path(path), O_RDONLY | O_DIRECTORY);
     if (fd < 0) {
         return -errno;
@@ -417,27 +410,23 @@ static int on_rename(const char *from, const char *to, unsigned flags)
         renameat2(disk.under, relative_path(from), disk.under, relative_path(to), flags));
 }
 
-static int on_chmod(const char *path, mode_t mode, struct fuse_file_info *file)
+static int on_chmod(const char *path, mode_t mode, struct fuse_file_info *)
 {
-    (void)file;
     return fuse_result(fchmodat(disk.under, relative_path(path), mode, AT_SYMLINK_NOFOLLOW));
 }
 
-static int on_chown(const char *path, uid_t user, gid_t group, struct fuse_file_info *file)
+static int on_chown(const char *path, uid_t user, gid_t group, struct fuse_file_info *)
 {
-    (void)file;
     return fuse_result(fchownat(disk.under, relative_path(path), user, group, AT_SYMLINK_NOFOLLOW));
 }
 
-static int on_utimens(const char *path, const struct timespec times[2], struct fuse_file_info *file)
+static int on_utimens(const char *path, const struct timespec times[2], struct fuse_file_info *)
 {
-    (void)file;
     return fuse_result(utimensat(disk.under, relative_path(path), times, AT_SYMLINK_NOFOLLOW));
 }
 
-static int on_statfs(const char *path, struct statvfs *ret)
+static int on_statfs(const char *, struct statvfs *ret)
 {
-    (void)path;
     int result = fuse_result(fstatvfs(disk.under, ret));
     if (disk.fault == FAULT_DISK_FULL) {
         ret->f_bfree = ret->f_bavail = 0;

@@ -12,9 +12,8 @@ static int folder;
 
 /* Read a FUSE request, and rewrite TMPFILE into CREATE with the name "/FD-ID". If the file cannot
  * be opened, the request passes unchanged, and libfuse refuses it. */
-static ssize_t on_request(int device, void *buffer, size_t size, void *context)
+static ssize_t on_request(int device, void *buffer, size_t size, void *)
 {
-    (void)context;
     struct {
         struct fuse_in_header head;
         struct fuse_create_in create;
@@ -38,9 +37,8 @@ static ssize_t on_request(int device, void *buffer, size_t size, void *context)
     return sizeof *request;
 }
 
-static ssize_t on_answer(int device, struct iovec *parts, int n, void *context)
+static ssize_t on_answer(int device, struct iovec *parts, int n, void *)
 {
-    (void)context;
     return writev(device, parts, n);
 }
 

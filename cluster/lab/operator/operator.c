@@ -123,12 +123,10 @@ static void on_start(void *self, struct instant now)
     }
 }
 
-static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
+static void on_message(void *self, struct instant, enum link, struct proc_id peer,
                        const struct msg *msg)
 {
     struct operator_client *o = self;
-    (void)now;
-    (void)link;
     for (uint32_t i = 0; i < o->asks_n; i++) {
         struct operator_ask *a = &o->asks[i];
         if (is_open(a) && operator_fits(a, peer, msg)) {
@@ -139,24 +137,18 @@ static void on_message(void *self, struct instant now, enum link link, struct pr
     }
 }
 
-static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void on_up(void *self, struct instant, enum link, struct proc_id peer)
 {
     struct operator_client *o = self;
-    (void)now;
-    (void)link;
     if (peer.v <= PROCS_MAX) {
         o->up[peer.v] = true;
         send_waiting(o, peer);
     }
 }
 
-static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                    enum reason reason)
+static void on_down(void *self, struct instant, enum link, struct proc_id peer, enum reason)
 {
     struct operator_client *o = self;
-    (void)now;
-    (void)link;
-    (void)reason;
     if (peer.v > PROCS_MAX) {
         return;
     }

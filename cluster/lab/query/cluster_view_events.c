@@ -73,9 +73,8 @@ static void take_recorded(void *reader, const struct event *e)
     r->each(r->context, e, line);
 }
 
-static void count(void *n, const struct event *e)
+static void count(void *n, const struct event *)
 {
-    (void)e;
     (*(uint64_t *)n)++;
 }
 

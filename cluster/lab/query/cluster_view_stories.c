@@ -18,10 +18,9 @@ struct stories {
     size_t links_n, links_room;
 };
 
-static void link_event(void *stories, const struct event *e, const char *line)
+static void link_event(void *stories, const struct event *e, const char *)
 {
     struct stories *all = stories;
-    (void)line;
     if (call_id_some(event_call_state_left(e))) {
         all->links = memory_grow(all->links, all->links_n, &all->links_room, sizeof *e);
         all->links[all->links_n++] = *e;
@@ -46,9 +45,8 @@ static void take_event(void *stories, const struct event *e)
     }
 }
 
-static void take_line(void *stories, const struct event *e, const char *line)
+static void take_line(void *stories, const struct event *e, const char *)
 {
-    (void)line;
     take_event(stories, e);
 }
 

@@ -51,10 +51,9 @@ static void take_entry(struct reader *r, const struct event *e)
     snprintf(row->text, sizeof row->text, "%s", e->text);
 }
 
-static void take_event(void *reader, const struct event *e, const char *line)
+static void take_event(void *reader, const struct event *e, const char *)
 {
     struct reader *r = reader;
-    (void)line;
 
     if (e->kind == EVENT_RAFT_ENTRY && event_raft_entry_index(e) >= 0) {
         take_entry(r, e);

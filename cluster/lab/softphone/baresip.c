@@ -119,9 +119,8 @@ static void print_dnsmasq(const struct phone *p, FILE *out)
     sip_account_print_dnsmasq(p->account, out);
 }
 
-static void print_start(const struct phone *p, FILE *out)
+static void print_start(const struct phone *, FILE *out)
 {
-    (void)p;
     fputs(baresip_start, out);
 }
 

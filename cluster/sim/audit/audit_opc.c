@@ -123,10 +123,9 @@ static void import(void *context, const struct msg *msg)
     audit_rule_always(t->c, err == ERR_OK, "a sound state would be refused");
 }
 
-static void count_down(void *context, const struct msg *msg)
+static void count_down(void *context, const struct msg *)
 {
     struct trial *t = context;
-    (void)msg;
     t->messages--;
 }
 

@@ -174,10 +174,9 @@ static bool has_moved(const struct bench_site *site)
 }
 
 /* Record the time of the last event of each kind. */
-static void note_last(void *context, const struct event *e, const char *line)
+static void note_last(void *context, const struct event *e, const char *)
 {
     int64_t *last_us = context;
-    (void)line;
     last_us[e->kind] = e->at.us;
 }
 

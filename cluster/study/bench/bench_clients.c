@@ -66,11 +66,9 @@ static void note_knowledge(const struct event *e)
     }
 }
 
-static void note(void *context, const struct event *e, const char *line)
+static void note(void *, const struct event *e, const char *)
 {
     const bool of_side = proc_id_eq(e->proc, seen.side);
-    (void)context;
-    (void)line;
 
     if (e->kind == EVENT_OWN_CLIENT_SESSION) {
         note_session(e);
@@ -83,9 +81,8 @@ static void note(void *context, const struct event *e, const char *line)
     }
 }
 
-static bool all_work(const struct bench_site *site)
+static bool all_work(const struct bench_site *)
 {
-    (void)site;
     tail_read(seen.tail, note, NULL);
     return seen.open_n == WATCHERS + seen.agents && seen.working_n == seen.agents;
 }

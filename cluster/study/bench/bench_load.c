@@ -160,12 +160,10 @@ static bool is_refusal(const struct bench_load *l, const struct msg *m)
            (l->plan.request != BENCH_WRITE && strcmp(m->op_done.text, VALUE) != 0);
 }
 
-static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
+static void on_message(void *self, struct instant now, enum link, struct proc_id,
                        const struct msg *m)
 {
     struct bench_load *l = self;
-    (void)link;
-    (void)peer;
 
     struct request *r = request_answered_by(l, m);
     if (r == NULL) {
@@ -184,22 +182,18 @@ static void on_message(void *self, struct instant now, enum link link, struct pr
     }
 }
 
-static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void on_up(void *self, struct instant, enum link link, struct proc_id peer)
 {
     struct bench_load *l = self;
-    (void)now;
     if (link == l->link && proc_id_eq(peer, l->plan.node)) {
         l->up = true;
         resend(l, true);
     }
 }
 
-static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                    enum reason reason)
+static void on_down(void *self, struct instant, enum link link, struct proc_id peer, enum reason)
 {
     struct bench_load *l = self;
-    (void)now;
-    (void)reason;
     if (link == l->link && proc_id_eq(peer, l->plan.node)) {
         l->up = false;
     }

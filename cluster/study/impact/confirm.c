@@ -41,16 +41,14 @@ int confirm_possible(const struct confirm *c, const struct workdir *h)
     return context_none_up(h, "rehome down");
 }
 
-static void on_event(void *context, const struct event *e, const char *line)
+static void on_event(void *context, const struct event *e, const char *)
 {
-    (void)line;
     struct play *play = context;
     site_state_take(&play->site, e);
 }
 
-static int64_t pass(void *context, int64_t us)
+static int64_t pass(void *, int64_t us)
 {
-    (void)context;
     tick_sleep_ms((uint32_t)((us + 999) / 1000));
     tail_read(live.tail, on_event, &live.play);
     return tick_now_us();
@@ -142,9 +140,8 @@ static int64_t set_entry(const struct loss *loss, bool on)
     return at_us;
 }
 
-static int64_t set(void *context, const struct loss *loss, bool on)
+static int64_t set(void *, const struct loss *loss, bool on)
 {
-    (void)context;
     if (!live.quiet) {
         outcome_progress("%s %s; waiting until the site has settled", on ? "losing" : "repairing",
                          loss->title);

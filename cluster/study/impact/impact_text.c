@@ -54,9 +54,8 @@ uint32_t impact_text_table(const struct study *s, uint32_t lines_max)
     return table_end_within(&t, lines_max);
 }
 
-static bool is_harmless(const struct study *s, const struct study_row *row)
+static bool is_harmless(const struct study *, const struct study_row *row)
 {
-    (void)s;
     return study_is_listed(row) && row->effect == STUDY_NONE && row->loss.kind != LOSS_SERVER;
 }
 

@@ -119,30 +119,26 @@ static void ask_server(struct question *q, const struct study *s)
               "The model is of Contact Center Enterprise, and does not hold for Express.");
 }
 
-static void ask_agents(struct question *q, const struct study *s)
+static void ask_agents(struct question *q, const struct study *)
 {
-    (void)s;
     ASK(q, "At which phones do the agents work?");
     add_stake(q, "the guess is right", "That decides how many of them each loss affects.");
 }
 
-static void ask_traffic(struct question *q, const struct study *s)
+static void ask_traffic(struct question *q, const struct study *)
 {
-    (void)s;
     ASK(q, "How many calls does the busy hour have?");
     MEANWHILE(q, "The calls here are made up, so the tables do not count them.");
 }
 
-static void ask_channels(struct question *q, const struct study *s)
+static void ask_channels(struct question *q, const struct study *)
 {
-    (void)s;
     ASK(q, "How many calls can each gateway carry?");
     MEANWHILE(q, "When one is lost, the rest may not be enough.");
 }
 
-static void ask_timers(struct question *q, const struct study *s)
+static void ask_timers(struct question *q, const struct study *)
 {
-    (void)s;
     ASK(q, "Do the phones use Cisco's default timers?");
     MEANWHILE(q, "Other timers change how long they are out.");
 }

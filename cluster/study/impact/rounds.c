@@ -74,18 +74,16 @@ static void done(void *context, uint64_t piece, const void *result, const char *
     r->work->progress(r->work->context, r->what, ++r->done, r->rows_n);
 }
 
-static void run_baseline(void *context, uint64_t piece, void *ret_result)
+static void run_baseline(void *context, uint64_t, void *ret_result)
 {
     struct round *r = context;
-    (void)piece;
     model_go_on(r->model, &r->baseline);
     memcpy(ret_result, r->baseline.callers, r->baseline.n * sizeof *r->baseline.callers);
 }
 
-static void baseline_done(void *context, uint64_t piece, const void *result, const char *error)
+static void baseline_done(void *context, uint64_t, const void *result, const char *error)
 {
     struct round *r = context;
-    (void)piece;
     if (result != NULL) {
         memcpy(r->baseline.callers, result, r->baseline.n * sizeof *r->baseline.callers);
     } else {

@@ -203,10 +203,9 @@ static int play_real(const struct player *p, uint32_t index)
 
 /* -- All trials. -- */
 
-static void work(void *player, uint64_t worker, void *ret_result)
+static void work(void *player, uint64_t worker, void *)
 {
     const struct player *p = player;
-    (void)ret_result;
     sim_pages_recycle();
 
     do {

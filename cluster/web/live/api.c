@@ -59,27 +59,23 @@ static bool read_number(const struct call *c, const char *text, int64_t *value)
 
 /* -- Texts. -- */
 
-static void write_page(FILE *f, const struct call *c)
+static void write_page(FILE *f, const struct call *)
 {
-    (void)c;
     fputs(api_page, f);
 }
 
-static void write_icon(FILE *f, const struct call *c)
+static void write_icon(FILE *f, const struct call *)
 {
-    (void)c;
     fputs(api_icon, f);
 }
 
-static void write_script(FILE *f, const struct call *c)
+static void write_script(FILE *f, const struct call *)
 {
-    (void)c;
     fwrite(api_script, 1, api_script_size, f);
 }
 
-static void write_style(FILE *f, const struct call *c)
+static void write_style(FILE *f, const struct call *)
 {
-    (void)c;
     page_style_rules(f);
 }
 

@@ -63,11 +63,9 @@ static void on_timer(uv_timer_t *timer)
     }
 }
 
-static void on_poll(uv_poll_t *poll, int status, int events)
+static void on_poll(uv_poll_t *poll, int, int)
 {
     struct http *h = poll->data;
-    (void)status;
-    (void)events;
     on_timer(&h->timer);
 }
 
@@ -91,11 +89,10 @@ static void resume(struct http_request *r)
 /* libmicrohttpd calls this once for the headers, once for each piece of the body, once at the end
  * of the request, and again after each resume. */
 static enum MHD_Result on_request(void *context, struct MHD_Connection *connection,
-                                  const char *path, const char *method, const char *version,
+                                  const char *path, const char *method, const char *,
                                   const char *data, size_t *data_n, void **state)
 {
     struct http_request *r = *state;
-    (void)version;
 
     if (r == NULL) {
         *state = r = memory_new(1, sizeof *r);
@@ -126,13 +123,11 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
     return MHD_queue_response(connection, r->status, r->response);
 }
 
-static void on_end(void *context, struct MHD_Connection *connection, void **state,
-                   enum MHD_RequestTerminationCode code)
+static void on_end(void *context, struct MHD_Connection *, void **state,
+                   enum MHD_RequestTerminationCode)
 {
     struct http *h = context;
     struct http_request *r = *state;
-    (void)connection;
-    (void)code;
     if (r == NULL) {
         return;
     }
@@ -228,11 +223,10 @@ bool http_report(struct http_request *r, const char *path)
 
 /* The source is polled only when the previous chunk has been sent, so a slow client causes no
  * backlog. */
-static ssize_t on_stream_read(void *context, uint64_t offset, char *buffer, size_t room)
+static ssize_t on_stream_read(void *context, uint64_t, char *buffer, size_t room)
 {
     struct http_request *r = context;
     const uint64_t now_ms = uv_now(r->http->timer.loop);
-    (void)offset;
 
     if (r->sent == r->length) {
         free(r->text);

@@ -148,10 +148,9 @@ static void take_changes(struct traffic *t)
     t->changes_n = 0;
 }
 
-static bool take(void *context, int64_t id, const struct event *e)
+static bool take(void *context, int64_t, const struct event *e)
 {
     struct traffic *t = context;
-    (void)id;
 
     if (t->changes_n > 0 && e->at.us > t->changes[0].at.us) {
         take_changes(t);

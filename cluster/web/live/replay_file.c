@@ -124,10 +124,9 @@ static void end_moment(struct frames *f, int64_t next_us)
     f->timer_set = false;
 }
 
-static bool take(void *context, int64_t id, const struct event *e)
+static bool take(void *context, int64_t, const struct event *e)
 {
     struct frames *f = context;
-    (void)id;
     if (e->at.us > f->cursor.at_us) {
         end_moment(f, e->at.us);
         f->cursor.at_us = e->at.us;

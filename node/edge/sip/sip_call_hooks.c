@@ -319,10 +319,10 @@ static void on_station(void *self, const struct msg *msg)
 }
 
 /* The CallManager has dropped the device's legs, and preserves those of the other parties. */
-static void on_lost(void *self, struct device_id device, enum reason reason)
+static void on_lost(void *self, struct device_id device, enum reason)
 {
+    /* Whatever the reason, another node may serve the device. */
     const struct sip_call_hooks *h = self;
-    (void)reason; /* whatever it is, another node may serve the device */
     sip_preserved_moved(h->preserved, device);
 
     struct sip_call *c = NULL;

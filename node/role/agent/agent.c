@@ -264,9 +264,8 @@ void agent_phone(struct agent *a, struct agent_env *env, struct instant now, str
     call_moved(a, env, now, state);
 }
 
-void agent_refused(struct agent *a, struct agent_env *env, struct instant now, enum key key)
+void agent_refused(struct agent *a, struct agent_env *, struct instant now, enum key key)
 {
-    (void)env;
     if (key != KEY_HANGUP && key != KEY_ANSWER && !a->hands_off && !call_id_some(a->consult)) {
         abandon_plan(a, now);
         if (key == KEY_RETRIEVE) {

@@ -87,10 +87,9 @@ void cti_client_link_up(struct agent *a, struct agent_env *env, struct instant n
     }
 }
 
-void cti_client_link_down(struct agent *a, struct agent_env *env, struct instant now,
+void cti_client_link_down(struct agent *a, struct agent_env *, struct instant now,
                           struct proc_id peer)
 {
-    (void)env;
     if (a->desktop != AGENT_DESKTOP_CLOSED && proc_id_eq(peer, a->sides[a->side])) {
         close_desktop(a, now);
     }

@@ -319,9 +319,8 @@ struct instant call_expire(struct callmanager *cm)
 }
 
 static enum reason key_answer(struct callmanager *cm, struct call *call, struct party *p,
-                              const char *number)
+                              const char *)
 {
-    (void)number;
     if (call->parties_n != 2) {
         return REASON_BAD_STATE;
     }
@@ -334,9 +333,8 @@ static enum reason key_answer(struct callmanager *cm, struct call *call, struct 
 
 /* HANGUP before the answer: the caller gives up, or the called party rejects the call. */
 static enum reason key_release_setup(struct callmanager *cm, struct call *call, struct party *p,
-                                     const char *number)
+                                     const char *)
 {
-    (void)number;
     if (call->parties[0] == party_index(cm, p)) {
         if (!route_defers_hang_up(cm, call)) {
             call_abandon(cm, call);
@@ -350,9 +348,8 @@ static enum reason key_release_setup(struct callmanager *cm, struct call *call, 
 }
 
 static enum reason key_release(struct callmanager *cm, struct call *call, struct party *p,
-                               const char *number)
+                               const char *)
 {
-    (void)number;
     call_end(cm, call, p, REASON_HUNG_UP, no_call);
     call_settle(cm, call);
     return REASON_NONE;

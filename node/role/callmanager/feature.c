@@ -47,19 +47,16 @@ static void retrieve(struct callmanager *cm, struct call *call, struct party *p)
     update_others(cm, call, p);
 }
 
-enum reason feature_hold(struct callmanager *cm, struct call *call, struct party *p,
-                         const char *number)
+enum reason feature_hold(struct callmanager *cm, struct call *call, struct party *p, const char *)
 {
-    (void)number;
     ASSERT(p->state == LEG_CONNECTED);
     hold(cm, call, p);
     return REASON_NONE;
 }
 
 enum reason feature_retrieve(struct callmanager *cm, struct call *call, struct party *p,
-                             const char *number)
+                             const char *)
 {
-    (void)number;
     ASSERT(p->state == LEG_HOLDING);
 
     /* A SIP phone changes between its two calls without asking. */
@@ -177,9 +174,8 @@ static void ring_target(struct callmanager *cm, struct call *call, struct party 
 }
 
 enum reason feature_transfer(struct callmanager *cm, struct call *call, struct party *p,
-                             const char *number)
+                             const char *)
 {
-    (void)number;
     struct call_pair j;
     if (!find_call_pair(cm, call, p, &j)) {
         return REASON_BAD_STATE;
@@ -207,9 +203,8 @@ enum reason feature_transfer(struct callmanager *cm, struct call *call, struct p
 }
 
 enum reason feature_conference(struct callmanager *cm, struct call *call, struct party *p,
-                               const char *number)
+                               const char *)
 {
-    (void)number;
     struct call_pair j;
     if (!find_call_pair(cm, call, p, &j) || !party_established(j.target) ||
         !party_established(j.second_leg)) {

@@ -75,9 +75,8 @@ void ctimanager_reject(struct ctimanager *m, struct proc_id peer, enum reason re
     world_trace(m->world, &event);
 }
 
-void ctimanager_start(struct ctimanager *m, struct instant now, struct incarnation incarnation)
+void ctimanager_start(struct ctimanager *m, struct instant, struct incarnation incarnation)
 {
-    (void)now;
     ASSERT(!m->running);
 
     m->running = true;
@@ -263,20 +262,14 @@ void ctimanager_message(struct ctimanager *m, struct instant now, enum link link
     }
 }
 
-void ctimanager_link_up(struct ctimanager *m, struct instant now, enum link link,
-                        struct proc_id peer)
+void ctimanager_link_up(struct ctimanager *, struct instant, enum link, struct proc_id)
 {
     /* Nothing to do: the PG side sends the first message, provider_open. */
-    (void)m;
-    (void)now;
-    (void)link;
-    (void)peer;
 }
 
 void ctimanager_link_down(struct ctimanager *m, struct instant now, enum link link,
-                          struct proc_id peer, enum reason reason)
+                          struct proc_id peer, enum reason)
 {
-    (void)reason;
     struct provider *p = provider_of(m, peer);
     if (m->running && link == LINK_JTAPI && p != NULL) {
         provider_link_down(m, p, now);

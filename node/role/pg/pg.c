@@ -682,9 +682,8 @@ void pg_link_up(struct pg *pg, struct instant now, enum link link, struct proc_i
 }
 
 void pg_link_down(struct pg *pg, struct instant now, enum link link, struct proc_id peer,
-                  enum reason reason)
+                  enum reason)
 {
-    (void)reason;
     enter(pg, now);
     if (link == LINK_JTAPI && proc_id_eq(peer, pg->pim.manager)) {
         pim_link_down(&pg->pim, now);

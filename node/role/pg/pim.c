@@ -143,9 +143,8 @@ void pim_link_down(struct pim *p, struct instant now)
     }
 }
 
-enum pim_change pim_opened(struct pim *p, struct instant now, const struct msg_provider_opened *m)
+enum pim_change pim_opened(struct pim *p, struct instant, const struct msg_provider_opened *m)
 {
-    (void)now;
     if (p->state != PIM_OPENING || p->opens == 0) {
         p->rejected++;
         return PIM_NOTHING;

@@ -77,14 +77,14 @@ int64_t loop_clock(void)
     return known ? (int64_t)(sum >> 16) + 1 : 0;
 }
 
-static void on_wakeup(uv_timer_t *timer)
+static void on_wakeup(uv_timer_t *)
 {
-    (void)timer; /* the timer only has to wake the loop */
+    /* The timer only has to wake the loop. */
 }
 
-static void on_idle(uv_idle_t *idle)
+static void on_idle(uv_idle_t *)
 {
-    (void)idle; /* an active idle handle keeps the loop from blocking */
+    /* An active idle handle keeps the loop from blocking. */
 }
 
 /* The part of `late` that this thread did not spend on the CPU: it was stopped, the machine was
@@ -173,9 +173,8 @@ void loop_stop(struct loop *loop)
     uv_stop(&loop->uv);
 }
 
-static void close_handle(uv_handle_t *handle, void *unused)
+static void close_handle(uv_handle_t *handle, void *)
 {
-    (void)unused;
     if (!uv_is_closing(handle)) {
         uv_close(handle, NULL);
     }

@@ -17,10 +17,8 @@ struct zwatch {
 };
 
 /* Only mark the socket: zwatch_dispatch queries whether it is really readable. */
-static void on_poll(uv_poll_t *poll, int status, int events)
+static void on_poll(uv_poll_t *poll, int, int)
 {
-    (void)status;
-    (void)events;
     struct zwatch *watch = poll->data;
     watch->maybe_readable = true;
 }

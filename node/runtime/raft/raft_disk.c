@@ -141,10 +141,9 @@ static void maybe_free(struct raft_disk *d)
     free(d);
 }
 
-static void mark_done(uv_work_t *work, int status)
+static void mark_done(uv_work_t *work, int)
 {
     struct raft_disk *d = work->data;
-    (void)status;
     d->marking = false;
     maybe_free(d);
 }
@@ -196,9 +195,8 @@ static void on_write_failed(void *context)
     }
 }
 
-static void on_probe_sent(struct raft_io_send *req, int status)
+static void on_probe_sent(struct raft_io_send *req, int)
 {
-    (void)status;
     free(req);
 }
 
@@ -621,9 +619,8 @@ static void wrap(struct raft_disk *d)
 
 /* -- libraft gets zeroed memory, so that a snapshot that it failed to read can be detected. -- */
 
-static void *zeroed(void *data, size_t size)
+static void *zeroed(void *, size_t size)
 {
-    (void)data;
     return calloc(1, size); /* libraft handles NULL itself */
 }
 

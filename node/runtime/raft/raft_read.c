@@ -11,11 +11,8 @@ _Static_assert(RAFT_READ_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
 
 /* -- Loading. libraft wants a transport even if it never starts. -- */
 
-static int transport_init(struct raft_uv_transport *t, raft_id id, const char *address)
+static int transport_init(struct raft_uv_transport *, raft_id, const char *)
 {
-    (void)t;
-    (void)id;
-    (void)address;
     return 0;
 }
 

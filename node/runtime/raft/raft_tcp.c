@@ -269,18 +269,16 @@ static void on_step(struct greeter *g)
     end_handshake(g);
 }
 
-static void on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)
+static void on_alloc(uv_handle_t *handle, size_t, uv_buf_t *ret_buf)
 {
     struct greeter *g = handle->data;
-    (void)suggested;
     /* Read no further than the handshake message: the bytes after it are for libraft. */
     *ret_buf = (uv_buf_t){.base = (char *)read_position(g), .len = g->wanted - g->got};
 }
 
-static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
+static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *)
 {
     struct greeter *g = stream->data;
-    (void)buf;
     if (n < 0 && g->request == NULL) {
         refuse(g, ERR_TRUNCATED);
     } else if (n < 0) {

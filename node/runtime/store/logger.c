@@ -528,10 +528,8 @@ static bool logger_record(void *self, const char *sender, const struct msg *msg,
     return done && move_cursor(l, sender, record_outbox(msg));
 }
 
-static bool logger_trim(void *self, uint64_t outbox)
+static bool logger_trim(void *, uint64_t)
 {
-    (void)self;
-    (void)outbox;
     return true;
 }
 
@@ -585,11 +583,9 @@ static bool logger_row_after(void *self, int64_t after, const int64_t held[2], s
     return err == ERR_OK && ret_msg->kind != MSG_NONE;
 }
 
-static enum err logger_restore(void *self, void (*one)(void *context, const struct msg *msg),
+static enum err logger_restore(void *, void (*)(void *context, const struct msg *msg),
                                void *context)
 {
-    (void)self;
-    (void)one;
     (void)context;
     return ERR_OK; /* what the router needs is in the State table */
 }

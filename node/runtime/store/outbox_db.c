@@ -21,9 +21,8 @@ static void outbox_close(void *self)
     free(o);
 }
 
-static void *outbox_open(sqlite3 *db, const struct topology *topology)
+static void *outbox_open(sqlite3 *db, const struct topology *)
 {
-    (void)topology;
     struct outbox_db *o = memory_new(1, sizeof *o);
 
     o->put = store_prepare(db, "INSERT OR REPLACE INTO Outbox VALUES (?, ?, ?)");
@@ -37,11 +36,10 @@ static void *outbox_open(sqlite3 *db, const struct topology *topology)
     return o;
 }
 
-static bool outbox_record(void *self, const char *sender, const struct msg *msg,
-                          const uint8_t *item, size_t len)
+static bool outbox_record(void *self, const char *, const struct msg *msg, const uint8_t *item,
+                          size_t len)
 {
     struct outbox_db *o = self;
-    (void)sender;
     sqlite3_bind_int64(o->put, 1, (sqlite3_int64)record_outbox(msg));
     store_bind_item(o->put, 2, item, len);
     return store_step(o->put);
@@ -54,18 +52,14 @@ static bool outbox_trim(void *self, uint64_t outbox)
     return store_step(o->trim);
 }
 
-static bool outbox_end(void *self)
+static bool outbox_end(void *)
 {
-    (void)self;
     return true;
 }
 
-static void outbox_settled(void *self, bool committed,
-                           void (*trace)(void *context, const struct event *e), void *context)
+static void outbox_settled(void *, bool, void (*)(void *context, const struct event *e),
+                           void *context)
 {
-    (void)self;
-    (void)committed;
-    (void)trace;
     (void)context;
 }
 

@@ -5,10 +5,8 @@
 
 static sqlite3_vfs *plain;
 
-static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int flags,
-                     int *ret_flags)
+static int open_file(sqlite3_vfs *, const char *path, sqlite3_file *file, int flags, int *ret_flags)
 {
-    (void)vfs;
     if ((flags & SQLITE_OPEN_WAL) != 0 &&
         strncmp(path, STORE_OUTSIDE "/", strlen(STORE_OUTSIDE "/")) == 0) {
         path += strlen(STORE_OUTSIDE);

@@ -66,14 +66,12 @@ static void rejected(struct sockets *s, enum link link, struct proc_id peer, enu
 
 /* -- Dialling. -- */
 
-static void on_dialer_frame(void *context, const char *user, const char *routing,
-                            const uint8_t *bytes, size_t len)
+static void on_dialer_frame(void *context, const char *, const char *, const uint8_t *bytes,
+                            size_t len)
 {
     const struct dialer *d = context;
     struct sockets *s = d->sockets;
     struct codec_frame frame;
-    (void)user;
-    (void)routing;
 
     enum err err = codec_frame_unpack(d->link, bytes, len, s->room, &frame);
     if (err == ERR_OK && strcmp(frame.sender, topology_name(s->config.topology, d->peer)) != 0) {
@@ -264,15 +262,13 @@ static enum err ground_send(void *context, enum link link, struct proc_id peer, 
 
 /* -- Clocks, setup and teardown. -- */
 
-static struct instant ground_now(void *context)
+static struct instant ground_now(void *)
 {
-    (void)context;
     return loop_now();
 }
 
-static int64_t ground_wall_ms(void *context)
+static int64_t ground_wall_ms(void *)
 {
-    (void)context;
     return loop_wall_us() / 1000;
 }
 

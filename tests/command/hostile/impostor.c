@@ -76,14 +76,9 @@ static void on_start(void *self, struct instant now)
     }
 }
 
-static void on_message(void *self, struct instant now, enum link link, struct proc_id peer,
-                       const struct msg *msg)
+static void on_message(void *self, struct instant, enum link, struct proc_id, const struct msg *)
 {
     struct impostor *m = self;
-    (void)now;
-    (void)link;
-    (void)peer;
-    (void)msg;
     m->received++;
 }
 
@@ -102,19 +97,15 @@ static void set_link(struct impostor *m, enum link link, struct proc_id peer, bo
     }
 }
 
-static void on_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void on_up(void *self, struct instant, enum link link, struct proc_id peer)
 {
     struct impostor *m = self;
-    (void)now;
     m->ups++;
     set_link(m, link, peer, true);
 }
 
-static void on_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                    enum reason reason)
+static void on_down(void *self, struct instant, enum link link, struct proc_id peer, enum reason)
 {
-    (void)now;
-    (void)reason;
     set_link(self, link, peer, false);
 }
 

@@ -53,9 +53,8 @@ static void log_probe(const struct user *u, const char *result)
             u->phone.number, (long long)u->sent_us, (long long)sim_world_now(probes.world), result);
 }
 
-static void on_answer(void *context, struct proc_id from, const struct msg *msg)
+static void on_answer(void *, struct proc_id from, const struct msg *msg)
 {
-    (void)context;
     if (msg->kind == MSG_OP_DONE && msg->op_done.id - FIRST_ORDER < USERS_MAX) {
         struct user *u = &probes.users[msg->op_done.id - FIRST_ORDER];
         u->waits = false;

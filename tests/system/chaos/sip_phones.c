@@ -84,15 +84,13 @@ static void on_closed(void *self, struct instant now, const struct wire_path *pa
     sim_ua_entries()->closed(p->ua, now, path);
 }
 
-static struct instant now_of(void *context)
+static struct instant now_of(void *)
 {
-    (void)context;
     return loop_now();
 }
 
-static void on_refused(void *context, enum err why)
+static void on_refused(void *, enum err why)
 {
-    (void)context;
     fprintf(stderr, "sip-phones: a stream was reset: %s\n", err_text(why));
 }
 
@@ -161,12 +159,9 @@ static enum err begin(const char *folder, const char *block_text, const char *ad
     return err;
 }
 
-static struct instant turn(void *context, struct instant now, struct duration late)
+static struct instant turn(void *, struct instant, struct duration)
 {
     struct instant next = INSTANT_NEVER;
-    (void)context;
-    (void)now;
-    (void)late;
 
     for (struct phone *p = phones; p < phones + phones_n; p++) {
         wires_turn(p->wires);
@@ -178,10 +173,8 @@ static struct instant turn(void *context, struct instant now, struct duration la
     return next;
 }
 
-static void on_term(uv_signal_t *handle, int number)
+static void on_term(uv_signal_t *, int)
 {
-    (void)handle;
-    (void)number;
     loop_stop(&loop);
 }
 
@@ -203,9 +196,8 @@ static void print_counts(void)
     fflush(stdout);
 }
 
-static void on_second(uv_timer_t *handle)
+static void on_second(uv_timer_t *)
 {
-    (void)handle;
     print_counts();
 }
 

@@ -84,19 +84,12 @@ static inline void fixture_send(void *context, enum link link, struct proc_id pe
     }
 }
 
-static inline void fixture_listen(void *context, enum link link, bool on)
+static inline void fixture_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static inline void fixture_connect(void *context, enum link link, struct proc_id peer, bool on)
+static inline void fixture_connect(void *, enum link, struct proc_id, bool)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)on;
 }
 
 static inline void fixture_trace(void *context, const struct event *event)
@@ -105,20 +98,18 @@ static inline void fixture_trace(void *context, const struct event *event)
     s->cluster->traced[event->kind]++;
 }
 
-static inline enum err fixture_propose(void *context, struct instant now,
+static inline enum err fixture_propose(void *context, struct instant,
                                        const struct msg_command *command, uint64_t tag)
 {
     struct fixture_node *s = context;
     struct cluster *c = s->cluster;
-    (void)now;
     assert_true(c->proposals_n < QUEUE_MAX);
     c->proposals[c->proposals_n++] = (struct proposal){s->node, tag, *command};
     return ERR_OK;
 }
 
-static inline bool fixture_lease(void *context, struct instant now)
+static inline bool fixture_lease(void *context, struct instant)
 {
-    (void)now;
     return ((struct fixture_node *)context)->lease;
 }
 

@@ -30,18 +30,15 @@ static void fake_send(void *context, enum link link, struct proc_id peer, const 
     digest(w, line, (size_t)n);
 }
 
-static void fake_listen(void *context, enum link link, bool on)
+static void fake_listen(void *context, enum link, bool on)
 {
     struct fake_world *w = context;
-    (void)link;
     w->listens += on;
 }
 
-static void fake_connect(void *context, enum link link, struct proc_id peer, bool on)
+static void fake_connect(void *context, enum link, struct proc_id, bool on)
 {
     struct fake_world *w = context;
-    (void)link;
-    (void)peer;
     w->connects += on;
 }
 

@@ -22,11 +22,8 @@ void good_files_folder(char ret_dir[GOOD_PATH])
     ASSERT(made != NULL);
 }
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
+static int remove_one(const char *path, const struct stat *, int, struct FTW *)
 {
-    (void)st;
-    (void)type;
-    (void)ftw;
     return remove(path);
 }
 

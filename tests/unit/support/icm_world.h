@@ -25,37 +25,29 @@ static struct {
 
 static struct topology cluster;
 
-static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void seen_send(void *, enum link, struct proc_id peer, const struct msg *msg)
 {
-    (void)context;
-    (void)link;
     seen.sent[seen.sent_n % 64] = (struct sent){.peer = peer, .msg = *msg};
     seen.sent_n++;
 }
 
-static void seen_listen(void *context, enum link link, bool on)
+static void seen_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static void seen_trace(void *context, const struct event *event)
+static void seen_trace(void *, const struct event *event)
 {
-    (void)context;
     seen.events[seen.events_n++ % ICM_WORLD_MAX] = *event;
 }
 
-static uint64_t seen_store(void *context, const struct msg *msg)
+static uint64_t seen_store(void *, const struct msg *msg)
 {
-    (void)context;
     seen.stored[seen.stored_n % ICM_WORLD_MAX] = *msg;
     return ++seen.stored_n;
 }
 
-static void seen_rows(void *context, struct world_rows *ret_rows)
+static void seen_rows(void *, struct world_rows *ret_rows)
 {
-    (void)context;
     *ret_rows = (struct world_rows){.tcd = 77, .logout = 7, .state = 777};
 }
 

@@ -40,18 +40,13 @@ static void world_send_(void *context, enum link link, struct proc_id peer, cons
     c->mail_end = &mail->next;
 }
 
-static void world_listen_(void *context, enum link link, bool on)
+static void world_listen_(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static void world_connect_(void *context, enum link link, struct proc_id peer, bool on)
+static void world_connect_(void *context, enum link, struct proc_id peer, bool)
 {
     struct cluster_node *node = context;
-    (void)link;
-    (void)on;
     assert_true(peer.v > node->id.v);
 }
 
@@ -63,11 +58,10 @@ static void world_trace_(void *context, const struct event *event)
 
 /* -- The hooks of a node. -- */
 
-static void on_result(void *context, struct instant now, uint64_t tag,
+static void on_result(void *context, struct instant, uint64_t tag,
                       const struct msg_command_result *result, uint64_t index)
 {
     struct cluster_node *node = context;
-    (void)now;
     assert_true(tag < CLUSTER_RESULTS_MAX);
     node->results_n++;
     node->results[tag] = *result;
@@ -75,20 +69,15 @@ static void on_result(void *context, struct instant now, uint64_t tag,
     node->early = node->early || registry_applied(node->registry) < index;
 }
 
-static void on_changed(void *context, struct instant now, const struct registry_change *change)
+static void on_changed(void *context, struct instant, const struct registry_change *)
 {
     struct cluster_node *node = context;
-    (void)now;
-    (void)change;
     node->changes++;
 }
 
-static void on_read(void *context, struct instant now, uint64_t tag, enum reason reason,
-                    uint64_t index)
+static void on_read(void *context, struct instant, uint64_t, enum reason reason, uint64_t index)
 {
     struct cluster_node *node = context;
-    (void)now;
-    (void)tag;
     node->reads_n++;
     node->read_reason = reason;
     node->read_index = index;
@@ -109,25 +98,21 @@ static void on_refused(void *context, enum err why)
     node->refused[why]++;
 }
 
-static void on_failed(void *context, enum err why, const char *what)
+static void on_failed(void *context, enum err, const char *what)
 {
-    (void)why;
     struct cluster_node *node = context;
     snprintf(node->failure, sizeof node->failure, "%s", what);
     fail_msg("the disk of node %u failed: %s", node->id.v, what);
 }
 
-static void on_waits(void *context, const char *what)
+static void on_waits(void *, const char *)
 {
-    (void)context;
-    (void)what;
 }
 
 /* -- Starting nodes. -- */
 
-static void on_pulse(uv_timer_t *timer)
+static void on_pulse(uv_timer_t *)
 {
-    (void)timer;
 }
 
 struct cluster *cluster_new(uint32_t n, uint32_t phones)
@@ -308,11 +293,8 @@ void cluster_kill(struct cluster *c, uint32_t n)
     node->registry = NULL;
 }
 
-static int remove_one(const char *path, const struct stat *st, int type, struct FTW *ftw)
+static int remove_one(const char *path, const struct stat *, int, struct FTW *)
 {
-    (void)st;
-    (void)type;
-    (void)ftw;
     return remove(path);
 }
 

@@ -51,11 +51,10 @@ static void record_applied(struct sim_cluster *c, uint64_t index, const struct m
 }
 
 static void on_applied(void *context, uint64_t index, const struct msg_propose *propose,
-                       const struct msg_proposed *proposed)
+                       const struct msg_proposed *)
 {
     struct sim_node *node = context;
     struct sim_cluster *c = node->cluster;
-    (void)proposed;
 
     if (node->at == c->applied_n) {
         record_applied(c, index, propose);
@@ -70,10 +69,9 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
     add_to_digest(c, a->sum);
 }
 
-static void on_confirmed(void *context, bool ok, uint64_t index)
+static void on_confirmed(void *context, bool ok, uint64_t)
 {
     struct sim_node *node = context;
-    (void)index;
     node->confirmed += ok;
     node->refused += !ok;
 }

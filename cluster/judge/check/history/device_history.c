@@ -93,9 +93,8 @@ static void add_owned(struct history *h, struct device_id device, const struct e
     }
 }
 
-static void count_owned(struct history *h, struct device_id device, const struct event *e)
+static void count_owned(struct history *h, struct device_id device, const struct event *)
 {
-    (void)e;
     h->owned_of[device.v].n++;
 }
 

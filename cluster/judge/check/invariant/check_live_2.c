@@ -72,10 +72,9 @@ static bool lately(const struct look *l, device_test *holds, struct device_id de
     return false;
 }
 
-static bool is_in_call(const struct expected_service *p, struct device_id device,
-                       struct proc_id fleet, int64_t at)
+static bool is_in_call(const struct expected_service *p, struct device_id device, struct proc_id,
+                       int64_t at)
 {
-    (void)fleet;
     return history_busy_until(p->h, device, at) > at;
 }
 

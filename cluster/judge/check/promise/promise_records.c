@@ -154,12 +154,11 @@ void promise_records_at_fault(const struct history *h, struct check_result *ret)
     }
 }
 
-static void count_wrapup_data(const struct history *h, const struct history_outage *fault,
+static void count_wrapup_data(const struct history *h, const struct history_outage *,
                               const struct ledger_entry *entry, struct counts *counts)
 {
     const struct history_leg *leg = &h->legs[entry->leg];
     const struct history_row *row = cut_row(h, entry);
-    (void)fault;
 
     if (row == NULL) {
         return;
@@ -211,12 +210,11 @@ void promise_records_wrapup(const struct history *h, struct check_result *ret)
     free(counts.late);
 }
 
-static void count_second_rows(const struct history *h, const struct history_outage *fault,
+static void count_second_rows(const struct history *h, const struct history_outage *,
                               const struct ledger_entry *entry, struct counts *counts)
 {
     const struct history_row *row = cut_row(h, entry);
     struct incident_sides sides;
-    (void)fault;
 
     bool linked = false;
     for (uint32_t i = 0; row != NULL && i < entry->rows_n; i++) {

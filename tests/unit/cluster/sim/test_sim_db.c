@@ -20,10 +20,9 @@ struct fixture {
 
 static const struct proc_id PG = {3};
 
-static void on_done(void *context, struct proc_id self)
+static void on_done(void *context, struct proc_id)
 {
     struct fixture *b = context;
-    (void)self;
     b->done++;
 }
 

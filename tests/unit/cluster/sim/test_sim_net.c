@@ -34,9 +34,8 @@ static void on_event(void *context, struct proc_id to, const struct sim_net_even
     b->n++;
 }
 
-static void changed(void *context)
+static void changed(void *)
 {
-    (void)context;
 }
 
 static void begin(struct fixture *b)

@@ -265,9 +265,8 @@ TEST(test_sim_raft__a_leader_cut_off_steps_down_and_its_tail_is_replaced)
 /* libraft 0.22.1 reads a candidate's flag on a follower, where the union holds a byte of the
  * pointer to the leader's address (recvRequestVoteResult). This allocator always makes that byte
  * zero, the harmful value, which one in 256 heap addresses has by chance. */
-static void *badly_placed(void *data, size_t size)
+static void *badly_placed(void *, size_t size)
 {
-    (void)data;
     return size == sizeof "node1" ? aligned_alloc(1 << 16, 1 << 16) : malloc(size);
 }
 

@@ -36,9 +36,8 @@ static void deliver(void *context, const struct sim_wires_event *event)
     }
 }
 
-static void changed(void *context)
+static void changed(void *)
 {
-    (void)context;
 }
 
 static void start(struct peer *s)

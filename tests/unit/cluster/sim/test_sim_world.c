@@ -13,10 +13,8 @@
 static struct topology topology;
 static struct msg_op_done done; /* the last answer to an operator's command */
 
-static void on_answer(void *context, struct proc_id from, const struct msg *msg)
+static void on_answer(void *, struct proc_id, const struct msg *msg)
 {
-    (void)context;
-    (void)from;
     if (msg->kind == MSG_OP_DONE) {
         done = msg->op_done;
     }

@@ -40,10 +40,8 @@ static size_t events_read;
 static struct sim_fault cut;
 static struct msg_op_done done;
 
-static void on_answer(void *context, struct proc_id from, const struct msg *msg)
+static void on_answer(void *, struct proc_id, const struct msg *msg)
 {
-    (void)context;
-    (void)from;
     if (msg->kind == MSG_OP_DONE) {
         done = msg->op_done;
     }

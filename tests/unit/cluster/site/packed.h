@@ -49,12 +49,8 @@ static inline void packed_archive(const char *path, const char *format, const ch
     assert_int_equal(archive_write_free(archive), ARCHIVE_OK);
 }
 
-static inline int packed_remove_one(const char *path, const struct stat *status, int kind,
-                                    struct FTW *place)
+static inline int packed_remove_one(const char *path, const struct stat *, int, struct FTW *)
 {
-    (void)status;
-    (void)kind;
-    (void)place;
     return remove(path);
 }
 

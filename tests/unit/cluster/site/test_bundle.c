@@ -13,9 +13,8 @@ static const struct packed_file export[] = {
     {"c.csv", "three", 0},        {NULL, NULL, 0},
 };
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     folder = folder_make();
     static bool captures;
     if (!captures) {
@@ -25,9 +24,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     return packed_remove(&folder);
 }
 
@@ -36,15 +34,13 @@ static const char *at(const char *name)
     return folder_file(&folder, name);
 }
 
-static bool wanted(void *context, const char *name)
+static bool wanted(void *, const char *name)
 {
-    (void)context;
     return strcmp(name, "unwanted") != 0;
 }
 
-static int take(void *context, const struct bundle_member *member)
+static int take(void *, const struct bundle_member *member)
 {
-    (void)context;
     text_add(seen, sizeof seen, "%s%s=", member->name, member->alone ? "!" : "");
 
     char bytes[4];

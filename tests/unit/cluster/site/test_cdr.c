@@ -21,9 +21,8 @@ static char text[64 * 1024]; /* the file that is being made */
 static struct cdr_result result;
 static char sentence[CDR_SENTENCE_LEN];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     folder = folder_make();
     static bool captures;
     if (!captures) {
@@ -33,9 +32,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     return packed_remove(&folder);
 }
 

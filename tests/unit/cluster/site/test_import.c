@@ -31,9 +31,8 @@ static void expect_in(const char *text, const char *part)
     }
 }
 
-static int reset(void **state)
+static int reset(void **)
 {
-    (void)state;
     export_text_deinit(&x);
     x = (struct export_text){0};
     return 0;

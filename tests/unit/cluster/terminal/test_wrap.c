@@ -18,9 +18,8 @@ static void check_filled(const char *text, int columns, int at, const char *want
     free(got);
 }
 
-static int utf8(void **state)
+static int utf8(void **)
 {
-    (void)state;
     return setlocale(LC_CTYPE, "C.UTF-8") != NULL ? 0 : -1;
 }
 

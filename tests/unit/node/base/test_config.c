@@ -8,9 +8,8 @@
 static struct topology t;
 
 /* Phones 1001 to 1010, the dialled number 80001. */
-static int make(void **state)
+static int make(void **)
 {
-    (void)state;
     topology_deinit(&t);
     memset(&t, 0, sizeof t);
     t.groups_n = 1;

@@ -42,9 +42,8 @@ static void add(const char *before, const char *text)
     snprintf(rows + n, sizeof rows - n, "%s%.100s", before, text);
 }
 
-static enum err take(void *context, const struct csv_table_row *row)
+static enum err take(void *, const struct csv_table_row *row)
 {
-    (void)context;
     char line[24];
     snprintf(line, sizeof line, "%" PRIu64, csv_table_line(row));
 

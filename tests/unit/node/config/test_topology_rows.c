@@ -37,9 +37,8 @@ static struct topology_change change;
 static char errors[ERRORS_MAX];
 static char *effective;
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     change = (struct topology_change){0};
     return 0;
 }

@@ -8,17 +8,15 @@
 
 static char dir[64], path[128];
 
-static int setup(void **state)
+static int setup(void **)
 {
-    (void)state;
     small_folder(dir, sizeof dir);
     snprintf(path, sizeof path, "%s/some.db", dir);
     return 0;
 }
 
-static int teardown(void **state)
+static int teardown(void **)
 {
-    (void)state;
     small_remove(dir);
     return 0;
 }
@@ -107,10 +105,9 @@ static int failing_read(sqlite3_file *file, void *to, int amount, sqlite3_int64 
     return from == 5 * PAGE ? SQLITE_IOERR_READ : real_methods->xRead(file, to, amount, from);
 }
 
-static int failing_open(sqlite3_vfs *vfs, const char *name, sqlite3_file *file, int flags, int *out)
+static int failing_open(sqlite3_vfs *, const char *name, sqlite3_file *file, int flags, int *out)
 {
     sqlite3_vfs *real = sqlite3_vfs_find(NULL);
-    (void)vfs;
     int code = real->xOpen(real, name, file, flags, out);
 
     if (code == SQLITE_OK && (flags & SQLITE_OPEN_MAIN_DB) != 0) {

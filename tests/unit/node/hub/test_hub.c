@@ -9,9 +9,8 @@ static struct instant now;
 static struct codec_frame answer;
 static unsigned ups, rejections;
 
-static struct instant read_clock(void *context)
+static struct instant read_clock(void *)
 {
-    (void)context;
     return now;
 }
 
@@ -20,35 +19,28 @@ static int64_t read_wall(void *context)
     return read_clock(context).us / 1000;
 }
 
-static enum err on_listen(void *context, enum link link, bool on)
+static enum err on_listen(void *, enum link link, bool on)
 {
-    (void)context;
     assert_true(link == LINK_OPERATOR && on);
     return ERR_OK;
 }
 
-static enum err on_send(void *context, enum link link, struct proc_id peer, bool dialled,
+static enum err on_send(void *, enum link link, struct proc_id peer, bool dialled,
                         const char *routing, const struct codec_frame *frame)
 {
-    (void)context;
     assert_true(link == LINK_OPERATOR && peer.v > PROCS_MAX && !dialled);
     assert_string_equal(routing, "first");
     answer = *frame;
     return ERR_OK;
 }
 
-static void on_up(void *context, enum link link, struct proc_id peer)
+static void on_up(void *, enum link link, struct proc_id peer)
 {
-    (void)context;
     ups += link == LINK_OPERATOR && peer.v > PROCS_MAX;
 }
 
-static void on_rejected(void *context, enum link link, struct proc_id peer, enum err why)
+static void on_rejected(void *, enum link, struct proc_id, enum err)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)why;
     rejections++;
 }
 

@@ -39,10 +39,9 @@ static struct instant clock_now(void)
     return (struct instant){.us = (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000};
 }
 
-static void send_to(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void send_to(void *context, enum link link, struct proc_id, const struct msg *msg)
 {
     struct alone *a = context;
-    (void)peer;
     assert_true(msg_allowed(msg->kind, link));
     if (link == LINK_LOCAL) {
         assert_true(a->mail_n < MAIL_MAX);
@@ -58,12 +57,8 @@ static void listen_on(void *context, enum link link, bool on)
     ((struct alone *)context)->listens[link] = on;
 }
 
-static void connect_to(void *context, enum link link, struct proc_id peer, bool on)
+static void connect_to(void *, enum link, struct proc_id, bool)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)on;
 }
 
 static void trace(void *context, const struct event *event)
@@ -76,28 +71,22 @@ static void on_peer_lost(void *context, struct proc_id peer)
     node_peer_lost(((struct alone *)context)->node, clock_now(), peer);
 }
 
-static void on_refused(void *context, enum err why)
+static void on_refused(void *, enum err why)
 {
-    (void)context;
     fail_msg("a node that is alone refused somebody: %s", err_text(why));
 }
 
-static void on_failed(void *context, enum err why, const char *what)
+static void on_failed(void *, enum err, const char *what)
 {
-    (void)why;
-    (void)context;
     fail_msg("the disk failed: %s", what);
 }
 
-static void on_waits(void *context, const char *what)
+static void on_waits(void *, const char *)
 {
-    (void)context;
-    (void)what;
 }
 
-static void on_pulse(uv_timer_t *timer)
+static void on_pulse(uv_timer_t *)
 {
-    (void)timer;
 }
 
 static void turn(struct alone *a)

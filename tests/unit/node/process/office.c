@@ -101,25 +101,16 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     }
 }
 
-static void on_listen(void *context, enum link link, bool on)
+static void on_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static void on_connect(void *context, enum link link, struct proc_id peer, bool on)
+static void on_connect(void *, enum link, struct proc_id, bool)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)on;
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)event;
 }
 
 static uint64_t on_store(void *context, const struct msg *msg)
@@ -134,16 +125,13 @@ static uint64_t on_store(void *context, const struct msg *msg)
     return s->tickets;
 }
 
-static void on_trim(void *context, uint64_t outbox)
+static void on_trim(void *, uint64_t)
 {
-    (void)context;
-    (void)outbox;
 }
 
-static void on_media(void *context, const struct media_order *order)
+static void on_media(void *, const struct media_order *)
 {
-    (void)context;
-    (void)order; /* media is not simulated, so no silence is ever reported */
+    /* Media is not simulated, so no silence is ever reported. */
 }
 
 /* ---- The registry ---- */
@@ -155,18 +143,15 @@ static void propose(struct seat *s, const struct msg_command *command, bool answ
     o->proposals[o->proposals_n++] = (struct proposal){s->self, answered, tag, *command};
 }
 
-static enum err cm_propose(void *context, struct instant now, const struct msg_command *command,
+static enum err cm_propose(void *context, struct instant, const struct msg_command *command,
                            uint64_t tag)
 {
-    (void)now;
     propose(context, command, true, tag);
     return ERR_OK;
 }
 
-static bool cm_lease(void *context, struct instant now)
+static bool cm_lease(void *, struct instant)
 {
-    (void)context;
-    (void)now;
     return true;
 }
 

@@ -102,10 +102,9 @@ static void apply_event(struct bed *b, const struct msg_device_event *e)
     }
 }
 
-static void bed_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void bed_send(void *context, enum link link, struct proc_id, const struct msg *msg)
 {
     struct bed *b = context;
-    (void)peer;
     if (link == LINK_LOCAL) {
         assert_true(b->letters_n < QUEUE_MAX);
         b->letters[b->letters_n++] = *msg;
@@ -192,10 +191,8 @@ static struct bed *bed_new(void)
 }
 
 /* Discard the CTI Manager's trace. */
-static void no_trace(void *context, const struct event *event)
+static void no_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)event;
 }
 
 static struct bed *bed_start(void)

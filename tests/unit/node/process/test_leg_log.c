@@ -4,9 +4,8 @@
 
 static struct leg_entry written[2];
 
-static void keep(void *context, const struct leg_entry *entry)
+static void keep(void *, const struct leg_entry *entry)
 {
-    (void)context;
     written[entry->end.us] = *entry;
 }
 

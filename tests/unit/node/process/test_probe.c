@@ -18,25 +18,20 @@ static uint32_t sent_n, connected_n;
 static struct event events[512];
 static uint32_t events_n;
 
-static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void seen_send(void *, enum link link, struct proc_id peer, const struct msg *msg)
 {
-    (void)context;
     assert_int_equal(link, LINK_OPERATOR);
     assert_true(sent_n < 512);
     sent_to[sent_n] = peer;
     sent[sent_n++] = *msg;
 }
 
-static void seen_listen(void *context, enum link link, bool on)
+static void seen_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static void seen_connect(void *context, enum link link, struct proc_id peer, bool on)
+static void seen_connect(void *, enum link link, struct proc_id peer, bool on)
 {
-    (void)context;
     assert_int_equal(link, LINK_OPERATOR);
     assert_true(peer.v <= 3);
     if (on) {
@@ -46,9 +41,8 @@ static void seen_connect(void *context, enum link link, struct proc_id peer, boo
     }
 }
 
-static void seen_trace(void *context, const struct event *event)
+static void seen_trace(void *, const struct event *event)
 {
-    (void)context;
     assert_true(events_n < 512);
     events[events_n++] = *event;
 }

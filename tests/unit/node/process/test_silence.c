@@ -24,10 +24,8 @@ static struct process process;
 static struct instant now;
 static bool silent, host_is_up;
 
-static bool acknowledges(void *context, enum link link, struct proc_id peer)
+static bool acknowledges(void *, enum link, struct proc_id peer)
 {
-    (void)context;
-    (void)link;
     return !silent || host_is_up || !proc_id_eq(peer, FAKE_SUB1);
 }
 

@@ -21,18 +21,16 @@ static int64_t due_us[SENT_MAX];
 static uint32_t due_n, done_n;
 static enum reason refusal; /* of every answer */
 
-static void seen_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void seen_send(void *, enum link link, struct proc_id peer, const struct msg *msg)
 {
-    (void)context;
     assert_int_equal(link, LINK_OPERATOR);
     assert_true(sent_n < SENT_MAX);
     sent[sent_n].to = peer;
     sent[sent_n++].command = msg->op_command;
 }
 
-static void seen_trace(void *context, const struct event *event)
+static void seen_trace(void *, const struct event *event)
 {
-    (void)context;
     if (event->kind == EVENT_WRITE_DUE) {
         assert_true(due_n < SENT_MAX);
         due_us[due_n++] = now.us - event->value2;

@@ -36,9 +36,8 @@ static void begin(uint32_t voters)
     other = &c->nodes[at == 2 ? 1 : 2];
 }
 
-static int end(void **state)
+static int end(void **)
 {
-    (void)state;
     cluster_free(c);
     return 0;
 }
@@ -236,9 +235,8 @@ TEST_WITH(test_member_confirm__a_new_leader_holds_a_request_until_its_first_comm
     assert_int_equal(follower->read_reason, REASON_NONE);
 }
 
-static bool follower_has_read(struct cluster *cluster)
+static bool follower_has_read(struct cluster *)
 {
-    (void)cluster;
     return follower->reads_n == 1;
 }
 

@@ -16,9 +16,8 @@ static char dir[] = "/tmp/test_call_log.XXXXXX";
 static char path[64];
 static struct topology topology;
 
-static int make_folder(void **state)
+static int make_folder(void **)
 {
-    (void)state;
     strcpy(dir + sizeof dir - 7, "XXXXXX");
     fake_world_topology(&topology, 10, 2);
     if (mkdtemp(dir) == NULL) {
@@ -28,9 +27,8 @@ static int make_folder(void **state)
     return 0;
 }
 
-static int remove_folder(void **state)
+static int remove_folder(void **)
 {
-    (void)state;
     unlink(path);
     return rmdir(dir);
 }

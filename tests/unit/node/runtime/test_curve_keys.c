@@ -14,18 +14,16 @@ static struct topology topology;
 static struct curve_keys keys;
 static char dir[64];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
     small_folder(dir, sizeof dir);
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     small_remove(dir);
     return 0;
 }

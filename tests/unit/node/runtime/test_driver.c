@@ -65,11 +65,10 @@ static void role_start(void *self, struct instant now)
     note(r, "late", late.us);
 }
 
-static void role_message(void *self, struct instant now, enum link link, struct proc_id peer,
+static void role_message(void *self, struct instant, enum link link, struct proc_id peer,
                          const struct msg *msg)
 {
     struct role *r = self;
-    (void)now;
     if (link == LINK_LOCAL) {
         note(r, "local", msg->sdl_subscribe.on ? 1 : 0);
         return;
@@ -83,26 +82,18 @@ static void role_message(void *self, struct instant now, enum link link, struct 
     r->expected++;
 }
 
-static void role_up(void *self, struct instant now, enum link link, struct proc_id peer)
+static void role_up(void *self, struct instant, enum link, struct proc_id)
 {
     struct role *r = self;
-    (void)now;
-    (void)link;
-    (void)peer;
     r->errors += r->up;
     r->up = true;
     r->next = 1;
     r->expected = 1;
 }
 
-static void role_down(void *self, struct instant now, enum link link, struct proc_id peer,
-                      enum reason reason)
+static void role_down(void *self, struct instant, enum link, struct proc_id, enum reason)
 {
     struct role *r = self;
-    (void)now;
-    (void)link;
-    (void)peer;
-    (void)reason;
     r->errors += !r->up;
     r->up = false;
     note(r, "heard", (int64_t)r->expected - 1);
@@ -142,10 +133,9 @@ static void record_event(struct role *r, const char *text, int64_t value)
     world_trace(r->world, &e);
 }
 
-static void role_stored(void *self, struct instant now, uint64_t ticket)
+static void role_stored(void *self, struct instant, uint64_t ticket)
 {
     struct role *r = self;
-    (void)now;
     r->errors += ticket <= r->last_ticket;
     record_event(r, "stored", (int64_t)(ticket - r->last_ticket));
     r->last_ticket = ticket;
@@ -276,9 +266,8 @@ static unsigned await_no_session(unsigned self)
     return 0;
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
     small_folder(dir, sizeof dir);
@@ -292,9 +281,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     assert_int_equal(munmap(stop_all, sizeof *stop_all), 0);
     small_remove(dir);
     return 0;
@@ -419,20 +407,13 @@ TEST_WITH(test_driver__a_known_key_under_another_name_is_refused, set_up, tear_d
     assert_true(events_of(2, EVENT_MESSAGE_REJECTED, "sdl: not permitted", &sum) >= 1);
 }
 
-static void on_stolen(void *context, const char *user, const char *routing, const uint8_t *bytes,
-                      size_t len)
+static void on_stolen(void *context, const char *, const char *, const uint8_t *, size_t)
 {
-    (void)user;
-    (void)routing;
-    (void)bytes;
-    (void)len;
     ++*(unsigned *)context;
 }
 
-static void on_status(void *context, enum dialler_status status)
+static void on_status(void *, enum dialler_status)
 {
-    (void)context;
-    (void)status;
 }
 
 /* Dial sub2 with pga's valid key but sub1's routing id. Returns how many frames this receives. */

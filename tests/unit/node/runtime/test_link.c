@@ -79,9 +79,8 @@ static struct link_shared shared_of(const struct curve_keys *keys)
     return (struct link_shared){.loop = &loop, .curve_keys = keys};
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
 
     small_topology(&topology);
@@ -101,9 +100,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     link_close(&client);
     link_close(&server);
     zap_free(&zap);
@@ -367,9 +365,8 @@ TEST_WITH(test_link__frames_sent_just_before_a_close_are_delivered, set_up, tear
     assert_int_equal(at_client.frames, FRAMES_N);
 }
 
-static void on_alarm(int signum)
+static void on_alarm(int)
 {
-    (void)signum;
 }
 
 /* Raise a signal every `us` microseconds, so that some interrupt a message between its parts. */

@@ -27,33 +27,24 @@ static char dir[64], block[32], address[48];
 static struct link_socket *server, *client;
 static unsigned left, refused, ups, losses, frames, slack_ms;
 
-static void on_frame(void *context, const char *user, const char *routing, const uint8_t *bytes,
-                     size_t len)
+static void on_frame(void *, const char *, const char *, const uint8_t *, size_t)
 {
-    (void)context;
-    (void)user;
-    (void)routing;
-    (void)bytes;
-    (void)len;
     frames++;
 }
 
-static void on_status(void *context, enum dialler_status status)
+static void on_status(void *, enum dialler_status status)
 {
-    (void)context;
     ups += status == DIALLER_UP;
     losses += status == DIALLER_LOST;
 }
 
-static void on_left(void *context)
+static void on_left(void *)
 {
-    (void)context;
     left++;
 }
 
-static void on_refused(void *context)
+static void on_refused(void *)
 {
-    (void)context;
     refused++;
 }
 
@@ -73,9 +64,8 @@ static void dial(void)
         ERR_OK);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
 
     small_topology(&topology);
@@ -94,9 +84,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     link_close(&client);
     link_close(&server);
     zap_free(&zap);

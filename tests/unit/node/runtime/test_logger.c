@@ -15,17 +15,15 @@ static unsigned events_n;
 static struct msg msg;
 static sqlite3 *reader;
 
-static void on_event(void *context, const struct event *e)
+static void on_event(void *, const struct event *e)
 {
-    (void)context;
     if (events_n < 64) {
         events[events_n++] = *e;
     }
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     char path[128];
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
@@ -38,9 +36,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     store_free(&store);
     sqlite3_close(reader);
     small_remove(dir);

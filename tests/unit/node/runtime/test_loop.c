@@ -20,9 +20,8 @@ static int64_t worked_us(void)
     return (int64_t)t.tv_sec * 1000000 + t.tv_nsec / 1000;
 }
 
-static struct instant turn(void *context, struct instant now, struct duration by)
+static struct instant turn(void *, struct instant now, struct duration by)
 {
-    (void)context;
     late[turns++] = by;
     if (turns == 2) {
         loop_stop(&loop);

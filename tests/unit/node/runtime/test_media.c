@@ -18,24 +18,20 @@ static char block[48];
 static struct media_report reports[2 * CALLS_LOAD];
 static unsigned reports_n;
 
-static void on_report(void *context, const struct media_report *report)
+static void on_report(void *, const struct media_report *report)
 {
-    (void)context;
     reports[reports_n++] = *report;
 }
 
-static struct instant turn(void *context, struct instant now, struct duration late)
+static struct instant turn(void *, struct instant now, struct duration)
 {
-    (void)context;
-    (void)late;
     media_turn(media, now, on_report, NULL);
     return media_deadline(media);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
     char name[32];
-    (void)state;
     log_setup("test", LOG_ERROR);
 
     small_topology(&topology);
@@ -51,9 +47,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     media_free(&media);
     loop_deinit(&loop);
     return 0;

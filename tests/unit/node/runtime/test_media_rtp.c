@@ -22,11 +22,10 @@ static uint32_t block;
 static struct media_report reports[REPORTS_MAX];
 static unsigned reports_n;
 
-static int set_up(void **state)
+static int set_up(void **)
 {
     char name[32], text[48];
     struct endpoint first;
-    (void)state;
     log_setup("test", LOG_ERROR);
 
     small_topology(&topology);
@@ -43,17 +42,15 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     media_free(&media);
     loop_deinit(&loop);
     return 0;
 }
 
-static void on_report(void *context, const struct media_report *report)
+static void on_report(void *, const struct media_report *report)
 {
-    (void)context;
     assert_true(reports_n < REPORTS_MAX);
     reports[reports_n++] = *report;
 }

@@ -19,9 +19,8 @@ static struct sockaddr_un address = {.sun_family = AF_UNIX};
 static int manager; /* the socket that stands in for systemd */
 static char message[256];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     char pid[32];
     snprintf(address.sun_path, sizeof address.sun_path, "/tmp/notify.%d", (int)getpid());
     snprintf(pid, sizeof pid, "%d", (int)getpid());
@@ -34,15 +33,13 @@ static int set_up(void **state)
     return uv_loop_init(&loop);
 }
 
-static void close_one(uv_handle_t *handle, void *unused)
+static void close_one(uv_handle_t *handle, void *)
 {
-    (void)unused;
     uv_close(handle, NULL);
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     uv_walk(&loop, close_one, NULL);
     uv_run(&loop, UV_RUN_DEFAULT);
     close(manager);

@@ -17,9 +17,8 @@ static unsigned numbers_n, others_n;
 static struct msg msg;
 static struct msg_pg_grant grants[4];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
     small_folder(dir, sizeof dir);
@@ -28,16 +27,14 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     small_remove(dir);
     return 0;
 }
 
-static void on_one(void *context, const struct msg *m)
+static void on_one(void *, const struct msg *m)
 {
-    (void)context;
     if (m->kind == MSG_RECORD_TCD) {
         if (numbers_n == 0) {
             first_number = m->record_tcd.outbox;
@@ -50,10 +47,8 @@ static void on_one(void *context, const struct msg *m)
     }
 }
 
-static void no_trace(void *context, const struct event *e)
+static void no_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)e;
 }
 
 static struct store *open_outbox(void)

@@ -23,15 +23,13 @@ static void shell(const char *line)
     assert_int_equal(system(whole), 0); /* NOLINT(cert-env33-c): the test's own words */
 }
 
-static void on_failed(void *context, enum err why, const char *what)
+static void on_failed(void *, enum err, const char *what)
 {
-    (void)context, (void)why;
     fail_msg("%s", what);
 }
 
-static void on_closed(struct raft_io *closed)
+static void on_closed(struct raft_io *)
 {
-    (void)closed;
     waiting--;
 }
 
@@ -49,9 +47,8 @@ static void wait_until(uint32_t left)
     }
 }
 
-static int set_up(void **unused)
+static int set_up(void **)
 {
-    (void)unused;
     static const struct raft_greeting_peers book = {.self = {1}};
     char folder[sizeof root.path + sizeof "/raft"];
     root = folder_make();
@@ -89,9 +86,8 @@ static void stop(void)
     assert_int_equal(uv_loop_close(&loop), 0);
 }
 
-static int tear_down(void **unused)
+static int tear_down(void **)
 {
-    (void)unused;
     shell("rm -r \"$PWD\"");
     return 0;
 }

@@ -81,10 +81,9 @@ static bool was_closed(int fd)
 
 static int client_fd; /* the test's end of a connection to the victim */
 
-static bool has_answered(struct cluster *c)
+static bool has_answered(struct cluster *)
 {
     int n = 0;
-    (void)c;
     return ioctl(client_fd, FIONREAD, &n) == 0 && n >= RAFT_GREETING_ANSWER_LEN;
 }
 
@@ -93,9 +92,8 @@ static bool has_lost(struct cluster *c)
     return c->nodes[VICTIM].lost >= wanted;
 }
 
-static bool has_closed(struct cluster *c)
+static bool has_closed(struct cluster *)
 {
-    (void)c;
     return was_closed(client_fd);
 }
 
@@ -358,15 +356,13 @@ TEST(test_raft_tcp__outgoing_connections_have_a_tcp_user_timeout)
 
 static int vote_status; /* -1 until the send has ended */
 
-static void on_vote_sent(struct raft_io_send *req, int status)
+static void on_vote_sent(struct raft_io_send *, int status)
 {
-    (void)req;
     vote_status = status;
 }
 
-static bool has_sent_vote(struct cluster *c)
+static bool has_sent_vote(struct cluster *)
 {
-    (void)c;
     return vote_status != -1;
 }
 

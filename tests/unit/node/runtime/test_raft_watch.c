@@ -25,16 +25,12 @@ struct io {
     struct io *left_before;
 };
 
-static void on_lost(void *context, struct proc_id peer)
+static void on_lost(void *, struct proc_id)
 {
-    (void)context;
-    (void)peer;
 }
 
-static void on_refused(void *context, enum err why)
+static void on_refused(void *, enum err)
 {
-    (void)context;
-    (void)why;
 }
 
 static void on_failed(void *context, enum err why, const char *what)
@@ -52,15 +48,12 @@ static void on_waits(void *context, const char *what)
     snprintf(t->waits_for, sizeof t->waits_for, "%s", what);
 }
 
-static void on_tick(struct raft_io *io)
+static void on_tick(struct raft_io *)
 {
-    (void)io;
 }
 
-static void on_message(struct raft_io *io, struct raft_message *message)
+static void on_message(struct raft_io *, struct raft_message *)
 {
-    (void)io;
-    (void)message;
 }
 
 static struct io *io_new(void)
@@ -228,9 +221,8 @@ static bool waited_twice(const struct io *t)
     return t->waited == 2;
 }
 
-static void on_put(struct raft_io_snapshot_put *request, int status)
+static void on_put(struct raft_io_snapshot_put *, int status)
 {
-    (void)request;
     fail_msg("a snapshot that cannot be stored is answered: %d", status);
 }
 

@@ -15,18 +15,16 @@ static struct topology topology;
 static char folder[sizeof TEMPLATE];
 static char path[sizeof TEMPLATE + sizeof SIP_SECRETS_FILE];
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     memcpy(folder, TEMPLATE, sizeof TEMPLATE);
     assert_non_null(mkdtemp(folder));
     snprintf(path, sizeof path, "%s/" SIP_SECRETS_FILE, folder);
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     unlink(path);
     return rmdir(folder);
 }

@@ -22,9 +22,8 @@ static char dir[64];
 static struct msg msg;
 static unsigned restored;
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     log_setup("test", LOG_ERROR);
     small_topology(&topology);
     small_folder(dir, sizeof dir);
@@ -32,23 +31,19 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     small_remove(dir);
     return 0;
 }
 
-static void on_one(void *context, const struct msg *m)
+static void on_one(void *, const struct msg *m)
 {
-    (void)context;
     restored += m->kind == MSG_RECORD_TCD;
 }
 
-static void no_trace(void *context, const struct event *e)
+static void no_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)e;
 }
 
 static const char *path_of(const struct store_backend *backend, const char *suffix)

@@ -27,19 +27,15 @@ static struct {
 
 static uint8_t bulk[WIRE_UNSENT_MAX / 2];
 
-static void on_opened(void *self, struct instant now, const struct wire_path *path)
+static void on_opened(void *, struct instant, const struct wire_path *path)
 {
-    (void)self;
-    (void)now;
     t.last = *path;
     t.opened++;
 }
 
-static void on_bytes(void *self, struct instant now, const struct wire_path *path,
-                     const void *bytes, size_t length)
+static void on_bytes(void *, struct instant, const struct wire_path *path, const void *bytes,
+                     size_t length)
 {
-    (void)self;
-    (void)now;
     t.last = *path;
     t.bytes += length;
     t.arrivals++;
@@ -50,23 +46,19 @@ static void on_bytes(void *self, struct instant now, const struct wire_path *pat
     }
 }
 
-static void on_closed(void *self, struct instant now, const struct wire_path *path)
+static void on_closed(void *, struct instant, const struct wire_path *path)
 {
-    (void)self;
-    (void)now;
     t.last = *path;
     t.closed++;
 }
 
-static struct instant now_of(void *context)
+static struct instant now_of(void *)
 {
-    (void)context;
     return loop_now();
 }
 
-static void on_refused(void *context, enum err why)
+static void on_refused(void *, enum err why)
 {
-    (void)context;
     t.refused[why]++;
 }
 

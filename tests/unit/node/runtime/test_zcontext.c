@@ -6,9 +6,8 @@
 #include <czmq.h>
 #include <sys/resource.h>
 
-static void on_signal(int number)
+static void on_signal(int)
 {
-    (void)number;
 }
 
 static bool keeps_the_signal_handlers(void)

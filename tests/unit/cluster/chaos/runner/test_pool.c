@@ -17,9 +17,8 @@ enum { WORKS, SLEEPS, SPINS, ABORTS, PIECES };
 
 static volatile bool for_ever = true;
 
-static void on_run(void *context, uint64_t piece, void *ret_result)
+static void on_run(void *, uint64_t piece, void *ret_result)
 {
-    (void)context;
     switch (piece) {
     case SLEEPS:
         usleep(1500000);
@@ -71,9 +70,8 @@ TEST(test_pool__a_crash_or_timeout_of_one_piece_does_not_affect_the_others)
     assert_string_equal(seen[ABORTS].message, "last words");
 }
 
-static bool on_stop(void *context)
+static bool on_stop(void *)
 {
-    (void)context;
     return true;
 }
 
@@ -92,11 +90,9 @@ TEST(test_pool__a_stop_request_kills_the_children_and_returns)
 }
 
 /* Counts to 6, and crashes at each odd number. */
-static void count_on(void *context, uint64_t piece, void *result)
+static void count_on(void *, uint64_t, void *result)
 {
     uint64_t *count = result;
-    (void)context;
-    (void)piece;
     for (; *count < 6; ++*count) {
         if (*count % 2 == 1) {
             fprintf(stderr, "at %d\n", (int)*count);
@@ -113,11 +109,10 @@ static void pass_over(void *context, uint64_t piece, void *result, const char *m
     ++*(uint64_t *)result;
 }
 
-static void expect_six(void *context, uint64_t piece, const void *result, const char *message)
+static void expect_six(void *context, uint64_t piece, const void *result, const char *)
 {
     char *messages = (char *)context + piece * POOL_MESSAGE_LEN;
     const size_t used = strlen(messages);
-    (void)message;
     snprintf(messages + used, POOL_MESSAGE_LEN - used, "%d", (int)*(const uint64_t *)result);
 }
 

@@ -105,9 +105,8 @@ TEST(test_scenario_step__a_pg_with_one_side_needs_the_controller_but_no_peer)
     assert_int_equal(wait_for_pairs(false, true), OUTCOME_TIMEOUT);
 }
 
-static int make_slowly(void *context, struct scenario_fault *fault, int64_t *ret_t0_us)
+static int make_slowly(void *context, struct scenario_fault *, int64_t *ret_t0_us)
 {
-    (void)fault;
     struct fake *f = context;
     *ret_t0_us = f->now_us;
     f->now_us += f->making_us;
@@ -115,9 +114,8 @@ static int make_slowly(void *context, struct scenario_fault *fault, int64_t *ret
     return OUTCOME_DONE;
 }
 
-static int undo_after_a_second(void *context, const struct scenario_fault *fault)
+static int undo_after_a_second(void *context, const struct scenario_fault *)
 {
-    (void)fault;
     struct fake *f = context;
     assert_int_equal(f->now_us - f->made_us, SECOND);
     f->healed++;
@@ -153,9 +151,8 @@ TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
 }
 
 /* The first heal takes ten seconds, and fails. */
-static int undo_in_vain(void *context, const struct scenario_fault *fault)
+static int undo_in_vain(void *context, const struct scenario_fault *)
 {
-    (void)fault;
     struct fake *f = context;
     if (f->healed++ > 0) {
         return OUTCOME_DONE;

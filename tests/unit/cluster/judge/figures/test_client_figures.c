@@ -11,9 +11,8 @@
 
 static struct client_figures client;
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     client_figures_deinit(&client);
     return 0;
 }

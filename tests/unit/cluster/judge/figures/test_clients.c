@@ -26,9 +26,8 @@ static void set_side(uint16_t side, enum site_status status, int64_t at_us)
     take(EVENT_FAULT, side, at_us, 0, 0);
 }
 
-static int open_at_a(void **state)
+static int open_at_a(void **)
 {
-    (void)state;
     site = (struct topology){.procs_n = 2, .cti.on = true};
     site.procs[0] = (struct topology_proc){.kind = PROC_PG, .side = SIDE_A, .pair = 5000};
     site.procs[1] = (struct topology_proc){.kind = PROC_PG, .side = SIDE_B, .pair = 5000};

@@ -25,9 +25,8 @@ static void service(uint16_t node, enum event_kind kind)
     happens(node, (struct event){.kind = kind, .text = "callmanager"});
 }
 
-static int set_up(void **unused)
+static int set_up(void **)
 {
-    (void)unused;
     assert_int_equal(topology_file_load("deploy/topologies/sip.yaml", stderr, &topology), ERR_OK);
     site_state_init(&site, &topology);
 
@@ -44,9 +43,8 @@ static int set_up(void **unused)
     return 0;
 }
 
-static int tear_down(void **unused)
+static int tear_down(void **)
 {
-    (void)unused;
     dropped_calls_deinit(&dropped);
     site_state_deinit(&site);
     return 0;

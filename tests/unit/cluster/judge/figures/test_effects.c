@@ -14,9 +14,8 @@ static const struct effects_account *const any = &all.by[EFFECTS_ANY];
 static const struct effects_account *const cost = &all.by[EFFECTS_FAULT];
 static struct stalls_one held;
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     held = (struct stalls_one){0};
     good_run_make();
     good_run_add_details();
@@ -24,9 +23,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     effects_deinit(&all);
     history_free(&good);
     return 0;

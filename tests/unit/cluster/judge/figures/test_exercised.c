@@ -23,9 +23,8 @@ static void become(struct proc_id node, enum raft_role role, int64_t term)
     take((struct event){.kind = EVENT_RAFT_STATE, .proc = node, .value = role, .value2 = term});
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     good_run_begin("subscriber-fails");
     site_state_init(&site, &good_topology);
     x = (struct exercised){.from_us = 0};
@@ -37,9 +36,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     site_state_deinit(&site);
     history_free(&good);
     return 0;

@@ -24,9 +24,8 @@ static void appends(uint16_t node, int64_t index, int64_t term)
     raft_logs_take(&logs, &site, &e);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     small_topology(&topology);
     site_state_init(&site, &topology);
     logs = (struct raft_logs){0};
@@ -38,9 +37,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     site_state_deinit(&site);
     return 0;
 }

@@ -50,9 +50,8 @@ static int64_t lag_of(uint16_t node)
     return replication_lag(&site, (struct proc_id){node});
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     small_topology(&topology);
     site_state_init(&site, &topology);
     replication_init(&series);
@@ -60,9 +59,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     replication_deinit(&series);
     site_state_deinit(&site);
     return 0;

@@ -90,9 +90,8 @@ static void start_site(void)
 }
 
 /* Ten phones at sub1; an agent at the first, under pga. */
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     small_topology(&topology);
     directory_add_agents(
         &topology, (struct topology_agent){.id = {5001}, .phone = {1}, .pair = 5000}, 1, false);
@@ -100,9 +99,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     site_state_deinit(&s);
     return 0;
 }

@@ -10,9 +10,8 @@
 #define HEAL  (14000 * GOOD_MS)
 
 /* sub1 dies, and sub2 has no lease until the heal. */
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     good_run_begin("subscriber-fails");
     good_run_fault(EVENT_FAULT, GOOD_SUB1, "crash", CUT);
     good_run_event(EVENT_LEASE_LOST, GOOD_SUB2, CUT + 400 * GOOD_MS);
@@ -20,9 +19,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     history_free(&good);
     return 0;
 }

@@ -18,9 +18,8 @@ static struct cluster_status_proc *proc(const char *name)
 }
 
 /* Set up a healthy cluster status of the small topology. */
-static int healthy_cluster(void **state)
+static int healthy_cluster(void **)
 {
-    (void)state;
     memset(&cluster_status, 0, sizeof cluster_status);
     memset(&homes, 0, sizeof homes);
     assert_int_equal(topology_file_load("deploy/topologies/small.yaml", stderr, &topology), ERR_OK);

@@ -32,9 +32,8 @@ static void ordered(enum event_kind kind, struct proc_id at_whom, const char *wh
 }
 
 /* icma has a session with pga from second 1. The last event of pga is at second 10. */
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     good_run_make();
     n = 0;
     away = 0;
@@ -46,9 +45,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     free(found);
     found = NULL;
     return 0;

@@ -31,17 +31,15 @@ static void align_clocks(int64_t clock, int64_t offset_us)
     life_clocks_find(&lives, &good_topology, limit, events, n);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     good_run_make();
     n = 0;
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     life_clocks_free(&lives);
     return 0;
 }

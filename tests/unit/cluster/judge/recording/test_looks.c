@@ -289,11 +289,8 @@ TEST(test_looks__the_export_needs_only_its_kinds_of_events)
     }
 }
 
-static int count_row(unsigned type, void *rows, void *statement, void *unused)
+static int count_row(unsigned, void *rows, void *, void *)
 {
-    (void)type;
-    (void)statement;
-    (void)unused;
     (*(size_t *)rows)++;
     return 0;
 }

@@ -24,18 +24,16 @@ static void text(struct event *e, const char *word)
 }
 
 /* The good run, plus the events that only a cluster status needs. */
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     good_run_make();
     good_run_add_details();
     good_run_event(EVENT_PROCESS_START, (struct proc_id){8}, 0)->value = 4711;
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     replay_free(&replay);
     history_free(&good);
     free(devices);

@@ -22,9 +22,8 @@ static void start_node(uint64_t incarnation)
     node_log = sip_log_new(node_dir, "sub1", (struct incarnation){incarnation});
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     small_topology(&topology);
     directory_make_sip(&topology, (struct device_id){1}, "desk");
     cluster = folder_make();
@@ -35,9 +34,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     sip_capture_deinit(&capture);
     sip_log_free(&node_log);
     unlink(folder_file(&cluster, "proc/sub1/" SIP_LOG_FILE));

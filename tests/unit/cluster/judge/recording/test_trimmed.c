@@ -5,13 +5,8 @@
 
 #include <sqlite3.h>
 
-static int deny_nth(void *left, int action, const char *a, const char *b, const char *c,
-                    const char *d)
+static int deny_nth(void *left, int action, const char *, const char *, const char *, const char *)
 {
-    (void)a;
-    (void)b;
-    (void)c;
-    (void)d;
     return action == SQLITE_SELECT && --*(int *)left == 0 ? SQLITE_DENY : SQLITE_OK;
 }
 

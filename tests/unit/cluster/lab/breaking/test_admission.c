@@ -96,9 +96,8 @@ static void live(void)
     disk_loss_note_stops(&cluster, disks, disks);
 }
 
-static int set_up(void **unused)
+static int set_up(void **)
 {
-    (void)unused;
     root = folder_make();
     assert_int_equal(topology_file_load(TOPOLOGY, stderr, &cluster.topology), ERR_OK);
     snprintf(cluster.workdir.root, sizeof cluster.workdir.root, "%s", root.path);
@@ -120,9 +119,8 @@ static int set_up(void **unused)
     return 0;
 }
 
-static int tear_down(void **unused)
+static int tear_down(void **)
 {
-    (void)unused;
     topology_deinit(&cluster.topology);
     workdir_remove(root.path);
     return 0;

@@ -29,10 +29,8 @@ struct stage {
     uint32_t last_id;
 };
 
-static void time_out_all(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)
+static void time_out_all(void *, struct operator_ask *asks, uint32_t n, uint32_t)
 {
-    (void)context;
-    (void)timeout;
     for (uint32_t i = 0; i < n; i++) {
         asks[i].err = ERR_TIMEOUT;
     }
@@ -401,10 +399,9 @@ TEST(test_break__a_damaged_fault_list_is_an_error)
 #define OTHER ((struct proc_id){2})
 
 /* `context` has, for each process, whether it was last told that the entry is lost. */
-static void answer_as_fleets(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)
+static void answer_as_fleets(void *context, struct operator_ask *asks, uint32_t n, uint32_t)
 {
     bool *lost = context;
-    (void)timeout;
     for (struct operator_ask *ask = asks; ask < asks + n; ask++) {
         if (ask->question.kind == MSG_OP_COMMAND) {
             lost[ask->to.v] = ask->question.op_command.value != 0;

@@ -11,9 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-static void *wait_for_ever(void *unused)
+static void *wait_for_ever(void *)
 {
-    (void)unused;
     for (;;) {
         pause();
     }

@@ -1,10 +1,9 @@
 #include "cluster/lab/operator/call_traffic.h"
 #include "tests/unit/unit.h"
 
-static void loses_orders(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout)
+static void loses_orders(void *context, struct operator_ask *asks, uint32_t n, uint32_t)
 {
     int *to_lose = context;
-    (void)timeout;
     assert_int_equal(n, 1);
     asks->err = (*to_lose)-- > 0 ? ERR_TIMEOUT : ERR_OK;
     asks->answer = (struct msg){.kind = MSG_OP_DONE};

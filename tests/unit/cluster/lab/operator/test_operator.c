@@ -14,10 +14,9 @@ struct fate {
     bool tried;
 };
 
-static void meet_fate(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout_ms)
+static void meet_fate(void *context, struct operator_ask *asks, uint32_t n, uint32_t)
 {
     struct fate *fate = context;
-    (void)timeout_ms;
     assert_int_equal(n, 1);
 
     asks->err = fate->tried ? fate->later : fate->first;

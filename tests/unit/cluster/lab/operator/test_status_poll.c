@@ -13,12 +13,11 @@ struct fake_node {
     uint32_t confirmed;
 };
 
-static void answer(void *context, struct operator_ask *asks, uint32_t n, uint32_t timeout_ms)
+static void answer(void *context, struct operator_ask *asks, uint32_t n, uint32_t)
 {
     struct fake_node *node = context;
     const struct msg_op_list *asked = &asks->question.op_list;
     const bool is_first = asked->after_key[0] == '\0';
-    (void)timeout_ms;
     assert_int_equal(n, 1);
     assert_true(node->keeps_copy || asked->copy == 0); /* a node of 2.0.0 would reject it */
 

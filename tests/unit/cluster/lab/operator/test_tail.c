@@ -41,10 +41,8 @@ static void make_file(const struct cluster *c, int64_t from_us, uint32_t before,
     assert_int_equal(fclose(out), 0);
 }
 
-static void count(void *context, const struct event *e, const char *line)
+static void count(void *context, const struct event *, const char *)
 {
-    (void)e;
-    (void)line;
     ++*(uint32_t *)context;
 }
 

@@ -32,9 +32,8 @@ static void open_run(const char *spoiler)
     player = run_player_new(sketch, replay, dashboard);
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     run_player_free(&player);
     dashboard_free(&dashboard);
     replay_free(&replay);

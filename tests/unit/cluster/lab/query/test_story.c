@@ -24,9 +24,8 @@ static struct topology topology;
 static char printed[4096];
 static int64_t last_us;
 
-static void collect(void *context, const struct event *e, const char *sentence)
+static void collect(void *, const struct event *e, const char *sentence)
 {
-    (void)context;
     if (e != NULL) {
         assert_true(printed[0] == '\0' || e->wall_us >= last_us);
         last_us = e->wall_us;

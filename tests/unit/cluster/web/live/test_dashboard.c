@@ -39,9 +39,8 @@ static void cut(enum event_kind kind, uint32_t id, uint16_t from, uint16_t to)
     happens(GUEST, e);
 }
 
-static int set_up(void **state)
+static int set_up(void **)
 {
-    (void)state;
     small_topology(&topology);
     topology.groups[0] = (struct topology_group){"home", 2, {{SUB1}, {SUB2}}};
     d = dashboard_new(&topology);
@@ -52,9 +51,8 @@ static int set_up(void **state)
     return 0;
 }
 
-static int tear_down(void **state)
+static int tear_down(void **)
 {
-    (void)state;
     dashboard_free(&d);
     return 0;
 }

@@ -64,9 +64,8 @@ TEST(test_playback__a_seek_applies_each_earlier_event_exactly_once)
     runfile_free(&file);
 }
 
-static int count_row(unsigned type, void *rows, void *statement, void *unused)
+static int count_row(unsigned, void *rows, void *, void *)
 {
-    (void)type, (void)statement, (void)unused;
     (*(int64_t *)rows)++;
     return 0;
 }

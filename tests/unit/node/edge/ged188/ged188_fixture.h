@@ -52,72 +52,59 @@ static struct {
     const char *client; /* the ClientID of the next OPEN_REQ */
 } seen;
 
-static inline void on_send(void *context, const struct wire_path *path, const void *bytes,
-                           size_t length)
+static inline void on_send(void *, const struct wire_path *path, const void *bytes, size_t length)
 {
-    (void)context;
     assert_int_equal(ged188_decode(bytes, length, GED188_VERSION_MAX, &last), GED188_E_NO_ERROR);
     assert_true(seen.streams[path->stream].heard_n < HEARD_MAX);
     seen.streams[path->stream].heard[seen.streams[path->stream].heard_n++] = last.type;
     last_of[last.type] = last;
 }
 
-static inline void on_close(void *context, uint32_t stream)
+static inline void on_close(void *, uint32_t stream)
 {
-    (void)context;
     seen.streams[stream].closed = true;
 }
 
-static inline void on_trace(void *context, const struct event *event)
+static inline void on_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)event;
 }
 
-static inline enum reason on_request(void *context, struct agent_id agent,
-                                     enum agent_request request, uint32_t code)
+static inline enum reason on_request(void *, struct agent_id, enum agent_request request,
+                                     uint32_t code)
 {
-    (void)context;
-    (void)agent;
     seen.request = request;
     seen.code = code;
     return request == AGENT_REQUEST_LOGOUT ? REASON_BAD_STATE : REASON_NONE;
 }
 
-static inline enum reason on_press(void *context, const struct msg_desktop_control *key,
-                                   uint64_t ticket)
+static inline enum reason on_press(void *, const struct msg_desktop_control *key, uint64_t ticket)
 {
-    (void)context;
     seen.key = *key;
     seen.ticket = ticket;
     return REASON_NONE;
 }
 
-static inline enum reason on_wrapup(void *context, const struct msg_desktop_wrapup *data)
+static inline enum reason on_wrapup(void *, const struct msg_desktop_wrapup *data)
 {
-    (void)context;
     seen.wrapup = *data;
     return REASON_NONE;
 }
 
-static inline enum reason on_set(void *context, struct call_id id, const struct call_variable *v)
+static inline enum reason on_set(void *, struct call_id id, const struct call_variable *v)
 {
-    (void)context;
     if (call_id_eq(id, call)) {
         assert_true(call_data_set(&seen.data, v));
     }
     return REASON_NONE;
 }
 
-static inline const struct call_data *on_variables(void *context, struct call_id id)
+static inline const struct call_data *on_variables(void *, struct call_id id)
 {
-    (void)context;
     return call_id_eq(id, call) ? &seen.data : NULL;
 }
 
-static inline int set_up(void **state)
+static inline int set_up(void **)
 {
-    (void)state;
     static const struct world world = {.trace = on_trace,
                                        .wire = {.send = on_send, .close = on_close}};
     memset(&seen, 0, sizeof seen);

@@ -24,9 +24,8 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     site->mail[site->mail_n++] = (struct letter){link, s->node, peer.v, *msg};
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *event)
 {
-    (void)context;
     assert_true(site->events_n < LOG_MAX);
     site->events[site->events_n++] = *event;
 }
@@ -39,18 +38,12 @@ static void on_changed(void *context, const struct registry_change *change)
     site->changes[site->changes_n++] = *change;
 }
 
-static void on_listen(void *context, uint16_t port, bool datagrams, bool on)
+static void on_listen(void *, uint16_t, bool, bool)
 {
-    (void)context;
-    (void)port;
-    (void)datagrams;
-    (void)on;
 }
 
-static void on_close(void *context, uint32_t stream)
+static void on_close(void *, uint32_t)
 {
-    (void)context;
-    (void)stream;
 }
 
 static uint32_t on_address(void *context)
@@ -85,16 +78,13 @@ static void on_bytes(void *context, const struct wire_path *path, const void *by
     }
 }
 
-static bool may_work(void *node, struct instant now)
+static bool may_work(void *node, struct instant)
 {
-    (void)now;
     return callmanager_may_work(node);
 }
 
-static void secret_of(void *secrets, struct device_id phone, char ret[SIP_SECRET_LEN])
+static void secret_of(void *, struct device_id, char ret[SIP_SECRET_LEN])
 {
-    (void)secrets;
-    (void)phone;
     snprintf(ret, SIP_SECRET_LEN, "secret");
 }
 

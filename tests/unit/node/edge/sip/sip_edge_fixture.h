@@ -27,18 +27,14 @@ static struct event refused; /* the last one */
 static void (*pass_event)(void *context, const struct event *event);
 static struct sip_transaction_id accepted;
 
-static inline void wire_send(void *context, const struct wire_path *to, const void *bytes,
-                             size_t length)
+static inline void wire_send(void *, const struct wire_path *, const void *bytes, size_t length)
 {
-    (void)context, (void)to;
     sip_text_copy((struct sip_text){bytes, length}, sent, sizeof sent);
     sent_n++;
 }
 
-static inline void wire_keep(void *context, const struct wire_path *to, bool out, const void *bytes,
-                             size_t length)
+static inline void wire_keep(void *, const struct wire_path *, bool, const void *, size_t)
 {
-    (void)context, (void)to, (void)out, (void)bytes, (void)length;
     kept_n++;
 }
 
@@ -50,14 +46,12 @@ static inline void trace(void *context, const struct event *event)
     pass_event(context, event);
 }
 
-static inline void wire_listen(void *context, uint16_t port, bool datagrams, bool on)
+static inline void wire_listen(void *, uint16_t, bool, bool)
 {
-    (void)context, (void)port, (void)datagrams, (void)on;
 }
 
-static inline void wire_close(void *context, uint32_t stream)
+static inline void wire_close(void *, uint32_t)
 {
-    (void)context, (void)stream;
     closed_n++;
 }
 
@@ -66,9 +60,8 @@ static inline uint32_t wire_address(void *context)
     return LOOPBACK + ((struct fixture_node *)context)->node;
 }
 
-static inline void secret_of(void *secrets, struct device_id phone, char ret[SIP_SECRET_LEN])
+static inline void secret_of(void *, struct device_id, char ret[SIP_SECRET_LEN])
 {
-    (void)secrets, (void)phone;
     snprintf(ret, SIP_SECRET_LEN, "s3cret");
 }
 
@@ -80,22 +73,19 @@ static inline void on_request(void *self, const struct sip_input *in)
     }
 }
 
-static inline void on_response(void *self, struct sip_transaction_id id, struct sip_owner owner,
-                               const struct sip_input *in)
+static inline void on_response(void *, struct sip_transaction_id, struct sip_owner,
+                               const struct sip_input *)
 {
-    (void)self, (void)id, (void)owner, (void)in;
     responses_n++;
 }
 
-static inline void on_timeout(void *self, struct sip_transaction_id id, struct sip_owner owner)
+static inline void on_timeout(void *, struct sip_transaction_id, struct sip_owner)
 {
-    (void)self, (void)id, (void)owner;
     timeouts_n++;
 }
 
-static inline int set_up(void **state)
+static inline int set_up(void **)
 {
-    (void)state;
     c = cluster_new();
     directory_make_sip(&c->topology, desk, "desk");
     path = (struct wire_path){.port = SIP_PORT, .peer = {LOOPBACK, 7000}};
@@ -127,9 +117,8 @@ static inline int set_up(void **state)
     return 0;
 }
 
-static inline int tear_down(void **state)
+static inline int tear_down(void **)
 {
-    (void)state;
     for (uint16_t n = 1; n <= FIXTURE_NODES; n++) {
         sip_edge_deinit(&edges[n]);
     }

@@ -18,21 +18,15 @@ static uint32_t keys_n;
 static enum reason key_answer;
 static char wrapup[64];
 
-static enum reason on_key(void *context, struct device_id device, enum key key, const char *number)
+static enum reason on_key(void *, struct device_id, enum key key, const char *)
 {
-    (void)context;
-    (void)device;
-    (void)number;
     assert_true(keys_n < 32);
     keys[keys_n++] = key;
     return key_answer;
 }
 
-static void on_wrapup(void *context, struct device_id device, struct call_id call, const char *text)
+static void on_wrapup(void *, struct device_id, struct call_id, const char *text)
 {
-    (void)context;
-    (void)device;
-    (void)call;
     strcpy(wrapup, text);
 }
 

@@ -91,17 +91,12 @@ static inline void on_send(void *context, enum link link, struct proc_id peer,
     }
 }
 
-static inline void on_listen(void *context, enum link link, bool on)
+static inline void on_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static inline void on_trace(void *context, const struct event *event)
+static inline void on_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)event;
 }
 
 static inline void commit(struct cluster *c, struct proc_id origin,

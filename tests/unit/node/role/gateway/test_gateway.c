@@ -19,9 +19,8 @@ static struct msg m;
 static struct leg_entry last;
 static uint32_t ended;
 
-static void on_ended(void *context, const struct leg_entry *record)
+static void on_ended(void *, const struct leg_entry *record)
 {
-    (void)context;
     last = *record;
     ended++;
 }

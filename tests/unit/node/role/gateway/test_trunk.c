@@ -15,10 +15,8 @@ static struct gateway_channel channels[N];
 static struct msg m;
 static struct instant now;
 
-static void on_ended(void *context, const struct leg_entry *entry)
+static void on_ended(void *, const struct leg_entry *)
 {
-    (void)context;
-    (void)entry;
 }
 
 static void link(struct proc_id node, bool up)

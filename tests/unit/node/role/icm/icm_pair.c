@@ -89,10 +89,8 @@ static void on_send(void *context, enum link link, struct proc_id to, const stru
         (struct pair_mail){.link = link, .from = id_of(p, s), .to = to, .msg = pack(msg)};
 }
 
-static void on_trace(void *context, const struct event *event)
+static void on_trace(void *, const struct event *)
 {
-    (void)context;
-    (void)event;
 }
 
 static uint64_t on_store(void *context, const struct msg *msg)

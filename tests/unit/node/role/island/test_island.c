@@ -65,16 +65,14 @@ static enum err on_propose(void *context, const struct msg_command *command, uin
     return ERR_OK;
 }
 
-static bool on_lease(void *context, struct instant now)
+static bool on_lease(void *context, struct instant)
 {
-    (void)now;
     const struct half *s = context;
     return s->lease;
 }
 
-static void on_result(void *context, uint64_t tag, const struct msg_command_result *result)
+static void on_result(void *context, uint64_t, const struct msg_command_result *result)
 {
-    (void)tag;
     struct half *s = context;
     s->results++;
     s->result = *result;

@@ -87,19 +87,12 @@ static void on_send(void *context, enum link link, struct proc_id peer, const st
     }
 }
 
-static void on_listen(void *context, enum link link, bool on)
+static void on_listen(void *, enum link, bool)
 {
-    (void)context;
-    (void)link;
-    (void)on;
 }
 
-static void on_connect(void *context, enum link link, struct proc_id peer, bool on)
+static void on_connect(void *, enum link, struct proc_id, bool)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)on;
 }
 
 static void on_trace(void *context, const struct event *event)

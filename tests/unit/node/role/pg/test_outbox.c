@@ -6,21 +6,18 @@
 
 static uint64_t last_sent, last_trimmed;
 
-static uint64_t on_store(void *context, const struct msg *msg)
+static uint64_t on_store(void *, const struct msg *msg)
 {
-    (void)context;
     return msg->record_tcd.outbox;
 }
 
-static void on_send(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void on_send(void *, enum link, struct proc_id, const struct msg *msg)
 {
-    (void)context, (void)link, (void)peer;
     assert_int_equal(msg->record_tcd.outbox, ++last_sent);
 }
 
-static void on_trim(void *context, uint64_t number)
+static void on_trim(void *, uint64_t number)
 {
-    (void)context;
     last_trimmed = number;
 }
 

@@ -102,12 +102,8 @@ TEST(test_pg_handover__it_is_called_off_if_the_private_link_fails)
     pg_world_free(w);
 }
 
-static void send_nowhere(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void send_nowhere(void *, enum link, struct proc_id, const struct msg *)
 {
-    (void)context;
-    (void)link;
-    (void)peer;
-    (void)msg;
 }
 
 /* The gateways of Cisco's design for 2,000 agents have 3,000 channels. */

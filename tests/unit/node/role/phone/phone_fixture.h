@@ -21,9 +21,8 @@ static struct msg m;
 static struct leg_entry last;
 static uint32_t ended;
 
-static inline void on_ended(void *context, const struct leg_entry *record)
+static inline void on_ended(void *, const struct leg_entry *record)
 {
-    (void)context;
     last = *record;
     ended++;
 }
