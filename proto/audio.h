@@ -10,7 +10,6 @@
 #ifndef PROTO_AUDIO_H
 #define PROTO_AUDIO_H
 
-#include <stdbool.h>
 #include <string.h>
 
 #define AUDIO_PCMU "|0 PCMU/8000"

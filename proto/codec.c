@@ -14,7 +14,6 @@
 #include "proto/sdl.pb-c.h"
 #include "proto/station.pb-c.h"
 
-#include <stdalign.h>
 #include <string.h>
 
 #define ARENA_BYTES (256 * 1024) /* a full propose needs about 100 kB of parts and bookkeeping */

@@ -5,7 +5,6 @@
 
 #include "node/base/err.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -110,12 +110,12 @@ static uint8_t *put_length(uint8_t *fields, uint8_t *end)
     }
 PART_MAP(PUT_PART)
 
-#define PUT_BODY(NAME, word, Pb, links)                                            \
-    static uint8_t *put_##word(uint8_t *to, const struct msg *msg)                 \
-    {                                                                              \
-        _Static_assert(PACKED_MAX_##word <= FLAT_BYTES_MAX, "it fits the buffer"); \
-        const struct msg_##word *m = &msg->word;                                   \
-        NUMBERED_##NAME(PUT) return to;                                            \
+#define PUT_BODY(NAME, word, Pb, links)                                           \
+    static uint8_t *put_##word(uint8_t *to, const struct msg *msg)                \
+    {                                                                             \
+        static_assert(PACKED_MAX_##word <= FLAT_BYTES_MAX, "it fits the buffer"); \
+        const struct msg_##word *m = &msg->word;                                  \
+        NUMBERED_##NAME(PUT) return to;                                           \
     }
 MSG_MAP(PUT_BODY)
 

@@ -12,7 +12,6 @@
 #include "node/base/vocabulary.h"
 #include "proto/fields.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Links. The listening side binds one ROUTER socket per link; LOCAL joins two services of one

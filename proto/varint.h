@@ -2,7 +2,6 @@
 #ifndef PROTO_VARINT_H
 #define PROTO_VARINT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

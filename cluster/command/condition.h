@@ -9,7 +9,6 @@
 #include "node/base/err.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 #define CONDITION_LEN 256
 

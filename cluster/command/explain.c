@@ -221,7 +221,7 @@ static void offer_codes(struct search *s)
 }
 
 #define SAME(field, prefix, name, number, text) \
-    _Static_assert(GED188_##prefix##_##name == (number), #name);
+    static_assert(GED188_##prefix##_##name == (number), #name);
 GED188_CODE_MAP(SAME)
 #undef SAME
 

@@ -5,7 +5,6 @@
 
 #include "cluster/chaos/verdict/judge_print.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct raft_search_ask {

@@ -6,7 +6,6 @@
 #ifndef CLUSTER_SIM_SIM_BYTES_H
 #define CLUSTER_SIM_SIM_BYTES_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

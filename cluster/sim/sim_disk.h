@@ -17,7 +17,6 @@
 #include "node/base/err.h"
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #include "node/base/fault.h"
 #include "node/base/id.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

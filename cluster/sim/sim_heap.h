@@ -5,7 +5,6 @@
 #ifndef CLUSTER_SIM_SIM_HEAP_H
 #define CLUSTER_SIM_SIM_HEAP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sim_raft_options {

@@ -7,7 +7,6 @@
 
 #include "node/config/csv_table.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define BUNDLE_DEPTH_MAX 16 /* of folders and archives within each other */

@@ -4,7 +4,6 @@
 #ifndef CLUSTER_SITE_CDR_H
 #define CLUSTER_SITE_CDR_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CDR_SENTENCE_LEN 768

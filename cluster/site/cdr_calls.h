@@ -13,7 +13,6 @@
 
 #include "cluster/site/cdr.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Times are in Unix seconds, and begin_s <= answer_s <= end_s if the call was answered. */

@@ -3,7 +3,6 @@
 #ifndef CLUSTER_SITE_GUNZIP_H
 #define CLUSTER_SITE_GUNZIP_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct gunzip;

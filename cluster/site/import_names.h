@@ -8,8 +8,6 @@
 
 #include "cluster/site/name_index.h"
 
-#include <stdbool.h>
-
 enum import_rule {
     IMPORT_RULE_PROCESS,
     IMPORT_RULE_DEVICE,

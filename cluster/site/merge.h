@@ -8,7 +8,6 @@
 #include "node/base/guess.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* One value in three versions. NULL: that version lacks it. */
 struct merge_trio {

@@ -9,7 +9,6 @@
 #include "node/base/id.h"
 #include "node/base/topology.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

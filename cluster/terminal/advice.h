@@ -5,7 +5,6 @@
 #ifndef CLUSTER_TERMINAL_ADVICE_H
 #define CLUSTER_TERMINAL_ADVICE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define ADVICE_MAX 16384 /* bytes of a text with commands; enough for several quoted paths */

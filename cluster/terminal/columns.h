@@ -4,8 +4,6 @@
 #ifndef CLUSTER_TERMINAL_COLUMNS_H
 #define CLUSTER_TERMINAL_COLUMNS_H
 
-#include <stdbool.h>
-
 /* X(NAME, head, meaning). A head that ends in '>' marks a right-aligned column of numbers; one that
  * ends in '~' marks a column of sentences, which may be wrapped. */
 #define COLUMN_MAP(X)                                                                              \

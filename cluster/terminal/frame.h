@@ -5,7 +5,6 @@
 #ifndef CLUSTER_TERMINAL_FRAME_H
 #define CLUSTER_TERMINAL_FRAME_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -117,8 +117,8 @@ static const char *or_empty(const char *text)
     return text != NULL ? text : "";
 }
 
-static _Noreturn void usage_error(const struct option_set *all, const char *what, const char *word,
-                                  const char *nearest)
+[[noreturn]] static void usage_error(const struct option_set *all, const char *what,
+                                     const char *word, const char *nearest)
 {
     char next[64];
     snprintf(next, sizeof next, "rehome %s --help", all->command);
@@ -132,7 +132,7 @@ static _Noreturn void usage_error(const struct option_set *all, const char *what
 
 /* Exit for an unknown option, or for a value given to a flag. `got` is getopt's optopt: a row's
  * key, an unknown letter, or 0 for an unknown long option. */
-static _Noreturn void refuse_option(const struct option_set *all, int got, const char *word)
+[[noreturn]] static void refuse_option(const struct option_set *all, int got, const char *word)
 {
     char text[2 * NEAREST_LEN];
     const char letter[] = {'-', (char)got, '\0'};

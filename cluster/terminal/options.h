@@ -8,7 +8,6 @@
 #ifndef CLUSTER_TERMINAL_OPTIONS_H
 #define CLUSTER_TERMINAL_OPTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define OPTIONS_ROWS_MAX 24

@@ -9,7 +9,6 @@
 #include "node/base/err.h"
 #include "node/base/vocabulary.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define OUTCOME_MAP(X)                                                                           \

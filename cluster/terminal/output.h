@@ -3,8 +3,6 @@
 #ifndef CLUSTER_TERMINAL_OUTPUT_H
 #define CLUSTER_TERMINAL_OUTPUT_H
 
-#include <stdbool.h>
-
 /* Call before printing. Lost output then ends the program with OUTCOME_IO and a message, or
  * silently with SIGPIPE if only the reader has gone. */
 void output_begin(void);

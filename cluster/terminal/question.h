@@ -2,8 +2,6 @@
 #ifndef CLUSTER_TERMINAL_QUESTION_H
 #define CLUSTER_TERMINAL_QUESTION_H
 
-#include <stdbool.h>
-
 struct question {
     const char *text;
     const char *usual; /* what an empty answer stands for; NULL: nothing */

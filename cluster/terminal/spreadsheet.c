@@ -1,7 +1,6 @@
 #include "cluster/terminal/spreadsheet.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define FORMULA_STARTS "=+-@"

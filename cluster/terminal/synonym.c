@@ -3,7 +3,6 @@
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/text.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 /* clang-format off */

@@ -7,7 +7,6 @@
 #include "cluster/terminal/columns.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct table;

@@ -2,7 +2,6 @@
 #ifndef CLUSTER_TERMINAL_TICK_H
 #define CLUSTER_TERMINAL_TICK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

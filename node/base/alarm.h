@@ -7,7 +7,6 @@
 
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

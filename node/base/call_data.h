@@ -5,7 +5,6 @@
 #ifndef NODE_BASE_CALL_DATA_H
 #define NODE_BASE_CALL_DATA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define CALL_DATA_LEN       3072

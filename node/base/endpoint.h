@@ -2,7 +2,6 @@
 #ifndef NODE_BASE_ENDPOINT_H
 #define NODE_BASE_ENDPOINT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define ENDPOINT_TEXT_LEN sizeof "255.255.255.255:65535"

@@ -20,13 +20,13 @@ const char *err_text(enum err err)
 }
 
 /* Writes straight to stderr: after a failed assertion, no other output can be trusted. */
-_Noreturn void err_bug(const char *file, int line, const char *what)
+[[noreturn]] void err_bug(const char *file, int line, const char *what)
 {
     fprintf(stderr, "%s:%d: %s\n", file, line, what);
     abort();
 }
 
-_Noreturn void err_no_memory(void)
+[[noreturn]] void err_no_memory(void)
 {
     fprintf(stderr, "rehome: out of memory or address space; free some, or raise `ulimit -v`\n");
     abort();

@@ -54,7 +54,7 @@ static inline void err_ignore(enum err, const char *)
 /* clang-format on */
 
 /* Report a bug in this program with its location, and abort, in every build. */
-_Noreturn void err_bug(const char *file, int line, const char *what);
+[[noreturn]] void err_bug(const char *file, int line, const char *what);
 
 #define ASSERT(condition) \
     ((condition) ? (void)0 : err_bug(__FILE__, __LINE__, "assertion failed: " #condition))

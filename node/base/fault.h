@@ -8,7 +8,6 @@
 
 #include "node/base/vocabulary.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 #ifndef NODE_BASE_GUESS_H
 #define NODE_BASE_GUESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* X(NAME, its word in a file, what is guessed) */

@@ -6,7 +6,6 @@
 #ifndef NODE_BASE_ID_H
 #define NODE_BASE_ID_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NAME_LEN   64 /* the name of a process, device, group or place, with its NUL */

@@ -5,13 +5,12 @@
 #ifndef NODE_BASE_MEMORY_H
 #define NODE_BASE_MEMORY_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 
 /* Report that memory ran out, and abort. Defined in err.c. */
-_Noreturn void err_no_memory(void);
+[[noreturn]] void err_no_memory(void);
 
 /* End the process unless `got`: for calls that can fail only for lack of memory. */
 static inline void memory_need(bool got)

@@ -3,8 +3,6 @@
 #ifndef NODE_BASE_NAME_H
 #define NODE_BASE_NAME_H
 
-#include <stdbool.h>
-
 #define NAME_FOLDER_MAX 31 /* bytes; the paths of sockets contain the name, and must be short */
 
 #define NAME_HOST_RULE \

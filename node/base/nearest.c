@@ -4,7 +4,6 @@
 #include "node/base/minmax.h"
 #include "node/base/name.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

@@ -9,8 +9,6 @@
 #ifndef NODE_BASE_PLANT_H
 #define NODE_BASE_PLANT_H
 
-#include <stdbool.h>
-
 /* X(name, word on the command line, the judge that must catch it, what the bug does) */
 #define PLANT_MAP(X)                                                                               \
     X(ACK_EARLY, "ack-early", "REG-1", "a registration is acknowledged before it is committed")    \

@@ -41,7 +41,6 @@
 #include "node/base/time.h"
 #include "node/base/vocabulary.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -6,7 +6,6 @@
 #ifndef NODE_BASE_TIME_H
 #define NODE_BASE_TIME_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct instant {

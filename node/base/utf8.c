@@ -1,6 +1,5 @@
 #include "node/base/utf8.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 /* A stand-in replaces an invalid byte. Its code point is U+EF00 plus the byte, which is above

@@ -3,7 +3,6 @@
 #ifndef NODE_BASE_UTF8_H
 #define NODE_BASE_UTF8_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

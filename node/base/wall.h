@@ -3,7 +3,6 @@
 #ifndef NODE_BASE_WALL_H
 #define NODE_BASE_WALL_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define WALL_STEPS_MAX 256            /* steps kept; earlier times use the oldest one */

@@ -4,7 +4,6 @@
 #ifndef NODE_BASE_WORKLOAD_KEY_H
 #define NODE_BASE_WORKLOAD_KEY_H
 
-#include <stdbool.h>
 #include <string.h>
 
 /* A key is one of these prefixes and a digit. */

@@ -6,13 +6,12 @@
 
 #include <errno.h>
 #include <iconv.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define BLOCK_BYTES  ((size_t)32 * 1024)
 #define SNIFF_BYTES  512
 #define REPLACEMENT  "\xEF\xBF\xBD" /* U+FFFD */
-#define NO_CONVERTER ((iconv_t)-1)
+#define NO_CONVERTER ((iconv_t) - 1)
 
 enum encoding { ENCODING_UNKNOWN, ENCODING_BYTES, ENCODING_UTF16_LE, ENCODING_UTF16_BE };
 

@@ -3,7 +3,6 @@
 #ifndef NODE_CONFIG_LOOKALIKE_H
 #define NODE_CONFIG_LOOKALIKE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 struct lookalike {

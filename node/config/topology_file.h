@@ -14,7 +14,6 @@
 #include "node/base/err.h"
 #include "node/base/topology.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>

@@ -11,7 +11,6 @@
 #include "node/base/topology.h"
 #include "node/config/yaml_schema.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define RAW_WORD_LEN 32

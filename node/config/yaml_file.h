@@ -12,7 +12,6 @@
 #include "node/base/err.h"
 #include "node/base/nearest.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <yaml.h>

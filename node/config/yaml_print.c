@@ -3,7 +3,6 @@
 #include "node/base/err.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 static uint32_t number_at(const char *at)

@@ -4,7 +4,6 @@
 #define NODE_CONFIG_YAML_PRINT_H
 
 #include <cyaml/cyaml.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 /* Whether an optional number of this struct is printed although it is 0. */

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-_Static_assert(REGISTRY_CONFIG_MAX <= REGISTRY_FORWARDS_MAX, "a copy has room for either table");
+static_assert(REGISTRY_CONFIG_MAX <= REGISTRY_FORWARDS_MAX, "a copy has room for either table");
 
 struct list_copy *list_copies_begin(struct list_copies *all, struct instant now,
                                     struct incarnation life, enum op_list what, uint64_t index)

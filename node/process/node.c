@@ -20,8 +20,8 @@ enum tag_owner { TAG_CALLMANAGER = 1, TAG_CTIMANAGER, TAG_ISLAND, TAG_OPERATOR }
 #define TAG_MASK       ((1ull << TAG_SHIFT) - 1)
 #define POLLS_IN_A_ROW 4
 
-_Static_assert(TAG_OPERATOR <= UINT64_MAX >> TAG_SHIFT, "every proposer fits above its tag");
-_Static_assert(ISLAND_TAG_BITS <= TAG_SHIFT, "the tag of the island fits");
+static_assert(TAG_OPERATOR <= UINT64_MAX >> TAG_SHIFT, "every proposer fits above its tag");
+static_assert(ISLAND_TAG_BITS <= TAG_SHIFT, "the tag of the island fits");
 
 static bool has_islands(const struct node *n)
 {
@@ -587,7 +587,7 @@ static void init_sip(struct node *n)
                              .secrets = c->secrets,
                              .secret = c->sip_secret,
                              .hooks = sip_call_hooks_init(&n->sip_calls, &n->sip)};
-    _Static_assert(sizeof sip.key == sizeof c->sip_key, "the edge takes the whole key");
+    static_assert(sizeof sip.key == sizeof c->sip_key, "the edge takes the whole key");
     memcpy(sip.key, c->sip_key, sizeof sip.key);
 
     sip_edge_init(&n->sip, &sip);

@@ -7,7 +7,6 @@
 #include "node/base/rand.h"
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct traffic_stream {

@@ -8,8 +8,7 @@
 
 #define KNOWN_VERSION 2201
 
-_Static_assert(MAX_op_follower >= NODES_MAX,
-               "every follower has a row, and so has the node itself");
+static_assert(MAX_op_follower >= NODES_MAX, "every follower has a row, and so has the node itself");
 
 /* libraft has no getter for a follower's replication mode (probe, pipeline, snapshot) or its
  * next index. In KNOWN_VERSION they are the first fields of a private struct of this size. A real

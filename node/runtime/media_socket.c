@@ -3,7 +3,6 @@
 #include "node/runtime/os/log.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <sys/socket.h>
 
 #define SOCKET_BYTES (4 << 20)

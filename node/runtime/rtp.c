@@ -27,10 +27,10 @@ static const uint8_t period_pcma[sizeof period] = {0xd5, 0x96, 0x87, 0x8c, 0x88,
                                                    0x8c, 0x87, 0x96, 0xd5, 0x16, 0x07, 0x0c,
                                                    0x08, 0x35, 0x08, 0x0c, 0x07, 0x16};
 
-_Static_assert(sizeof period *RTP_SAMPLE_US *RTP_TONE_HZ == 1000000, "one period");
-_Static_assert(TONE_BYTES % sizeof period == 0, "whole periods");
-_Static_assert(HEADER_BYTES + TONE_BYTES == RTP_PACKET_MAX, "the longest packet");
-_Static_assert(HEADER_BYTES + FLOW_BYTES + SILENCE_BYTES == RTP_HEADERS_MAX, "a fleet's packet");
+static_assert(sizeof period * RTP_SAMPLE_US * RTP_TONE_HZ == 1000000, "one period");
+static_assert(TONE_BYTES % sizeof period == 0, "whole periods");
+static_assert(HEADER_BYTES + TONE_BYTES == RTP_PACKET_MAX, "the longest packet");
+static_assert(HEADER_BYTES + FLOW_BYTES + SILENCE_BYTES == RTP_HEADERS_MAX, "a fleet's packet");
 
 static void put_word(uint8_t *at, uint32_t v)
 {

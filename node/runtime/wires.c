@@ -523,8 +523,8 @@ enum err wires_new(const struct wires_config *config, struct wires **ret_wires)
 
     /* Stay below the descriptor at which the links' doors shut (listener.h), so that a flood of
      * streams keeps no peer of the cluster waiting. */
-    _Static_assert(LISTENER_FILES_MAX * 3 / 4 * 11 / 12 >= WIRE_STREAMS_MAX + 512,
-                   "the descriptors suffice for all streams, beside the links and files");
+    static_assert(LISTENER_FILES_MAX * 3 / 4 * 11 / 12 >= WIRE_STREAMS_MAX + 512,
+                  "the descriptors suffice for all streams, beside the links and files");
     const uint32_t doors_shut = listener_descriptors();
     w->fd_max = (int)(doors_shut - doors_shut / 12);
 

@@ -25,7 +25,7 @@
 
 #define SERVICE_MIN_US (10 * S) /* of calls after a recovery: enough to ring, talk and hang up */
 
-_Static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
+static_assert(FAULT_COUNT <= 32, "a set of fault kinds has 32 bits");
 
 /* Room for one fault at a time, at a process of a kind. */
 struct lane {

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <unistd.h>
 
-_Static_assert(PARTITION_COUNT == 2, "the table and the page set two policies side by side");
+static_assert(PARTITION_COUNT == 2, "the table and the page set two policies side by side");
 
 struct scenario policies_narrow(const struct scenario *s, uint32_t nth)
 {

@@ -30,7 +30,7 @@ struct job {
     bool goes_on; /* with its piece, after a crash */
 };
 
-_Noreturn static void run_child(const struct pool_work *w, const struct job *j, int out)
+[[noreturn]] static void run_child(const struct pool_work *w, const struct job *j, int out)
 {
     (void)signal(SIGINT, SIG_DFL);
     (void)signal(SIGTERM, SIG_DFL);

@@ -3,7 +3,6 @@
 #ifndef CLUSTER_CHAOS_RUNNER_POOL_H
 #define CLUSTER_CHAOS_RUNNER_POOL_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -15,7 +15,6 @@
 #include "node/base/id.h"
 #include "node/base/vocabulary.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

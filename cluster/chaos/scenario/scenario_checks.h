@@ -5,8 +5,6 @@
 #include "cluster/chaos/scenario/scenario.h"
 #include "node/base/nearest.h"
 
-#include <stdbool.h>
-
 /* The next word of "S2-NOTICED, S2-PG-B"; false: there is no more. */
 bool scenario_checks_next(const char **at, char ret_id[CHECK_ID_LEN]);
 /* The text of a check: an invariant, or a promise of this scenario or of a delivered one. NULL if

@@ -4,8 +4,6 @@
 
 #include "cluster/chaos/scenario/scenario.h"
 
-#include <stdbool.h>
-
 /* Print the playable scenarios, then any refused files (OUTCOME_CONFIG). With a site, the JSON
  * says why a scenario does not apply to it. */
 MUST_CHECK int scenario_show_list(const struct scenario_all *all,

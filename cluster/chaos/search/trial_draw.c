@@ -249,7 +249,7 @@ static const struct kind {
     {draw_partition, 6, false}, {draw_link_cut, 3, false},  {draw_drop, 4, false},
     {draw_delay, 6, false},     {draw_duplicate, 4, false},
 };
-_Static_assert(COUNT(kinds) <= TRIAL_DRAW_KINDS, "each has a weight");
+static_assert(COUNT(kinds) <= TRIAL_DRAW_KINDS, "each has a weight");
 
 /* -- A trial. -- */
 

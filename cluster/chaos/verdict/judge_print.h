@@ -3,7 +3,6 @@
 #define CLUSTER_CHAOS_VERDICT_JUDGE_PRINT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
 
 #define JUDGE_PRINT_TALLY_LEN  48

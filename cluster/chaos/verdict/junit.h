@@ -8,7 +8,6 @@
 #include "node/base/err.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 
 struct junit {
     const json_t *verdicts; /* one, a list of them, or NULL */

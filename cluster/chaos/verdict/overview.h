@@ -4,7 +4,6 @@
 
 #include "cluster/lab/host/workdir.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct overview_row {

@@ -232,7 +232,7 @@ static enum err judge_part(struct step *s, int64_t latest_us, bool records, bool
 /* A bit for each finding that is a failure. */
 static uint64_t failures_of(const struct trimmed *t)
 {
-    _Static_assert(CHECK_FINDINGS_MAX <= 64, "a bit for each");
+    static_assert(CHECK_FINDINGS_MAX <= 64, "a bit for each");
     uint64_t failures = 0;
     for (size_t i = 0; i < t->findings_n; i++) {
         failures |= (uint64_t)(t->findings[i].verdict == VERDICT_FAIL) << i;

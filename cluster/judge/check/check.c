@@ -122,7 +122,7 @@ static const struct check invariants[] = {
      REVISION_ANY},
 };
 
-_Static_assert(sizeof invariants / sizeof invariants[0] < CHECK_FINDINGS_MAX, "each has room");
+static_assert(sizeof invariants / sizeof invariants[0] < CHECK_FINDINGS_MAX, "each has room");
 
 bool check_is_in_every_run(const struct check *check)
 {

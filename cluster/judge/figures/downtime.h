@@ -4,7 +4,6 @@
 
 #include "node/base/minmax.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* All zero at first. */

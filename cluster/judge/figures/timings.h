@@ -3,7 +3,6 @@
 #ifndef CLUSTER_JUDGE_FIGURES_TIMINGS_H
 #define CLUSTER_JUDGE_FIGURES_TIMINGS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define TIMINGS_NONE (-1)

@@ -6,7 +6,6 @@
 #ifndef CLUSTER_JUDGE_FIGURES_WAITS_H
 #define CLUSTER_JUDGE_FIGURES_WAITS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -4,7 +4,6 @@
 #define CLUSTER_JUDGE_RECORDING_JSON_TEXT_H
 
 #include <jansson.h>
-#include <stdbool.h>
 
 /* A string that stands for any bytes (node/base/utf8.h); null for NULL. */
 json_t *json_text_of(const char *bytes);

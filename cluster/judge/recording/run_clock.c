@@ -143,7 +143,7 @@ void run_clock_read(struct runfile *runfile, struct run_clocks *ret)
 
     for (uint32_t i = 0; i < RUN_CLOCKS_MAX; i++) {
         struct run_clock c = {.samples = 0};
-        _Static_assert(NAME_LEN == 64, "the width below");
+        static_assert(NAME_LEN == 64, "the width below");
         if (sscanf(runfile_meta(runfile, key_of(BOOT, i, key), text),
                    "%63s %" SCNd64 " %" SCNd64 " %" SCNd64 " %u", c.name, &c.shift_us,
                    &c.wall_shift_us, &c.known_to_us, &c.samples) != 5) {

@@ -2,7 +2,6 @@
 #ifndef CLUSTER_JUDGE_RECORDING_SORTED_KEYS_H
 #define CLUSTER_JUDGE_RECORDING_SORTED_KEYS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

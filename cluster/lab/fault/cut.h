@@ -15,7 +15,6 @@
 #include "node/base/fault.h"
 #include "node/base/topology.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -8,7 +8,6 @@
 
 #include "node/base/rand.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define DELAY_LINE_FRAMES    10000

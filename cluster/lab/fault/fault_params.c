@@ -127,8 +127,8 @@ struct fault_amounts fault_params_amounts(const struct fault_params *params)
 
 const char *fault_params_text(const struct fault_params *params, char ret[FAULT_PARAMS_TEXT_LEN])
 {
-    _Static_assert(FAULT_PARAMS_PARTS * (FAULT_PARAMS_LEN + 1) < FAULT_PARAMS_TEXT_LEN,
-                   "all parts fit");
+    static_assert(FAULT_PARAMS_PARTS * (FAULT_PARAMS_LEN + 1) < FAULT_PARAMS_TEXT_LEN,
+                  "all parts fit");
     char *end = ret;
     *end = '\0';
     for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {

@@ -2,7 +2,6 @@
 
 #include "node/base/memory.h"
 
-#include <stdbool.h>
 #include <stdlib.h>
 #include <sys/stat.h>
 #include <unistd.h>

@@ -169,7 +169,7 @@ static bool unshare_user(int more)
 }
 
 /* In a child. It sends its errno or 0, and lives until the parent closes the socket. */
-static _Noreturn void make_inner(int parent)
+[[noreturn]] static void make_inner(int parent)
 {
     const bool made = unshare_user(CLONE_NEWNS) && replace_run() &&
                       mount("/", STORE_OUTSIDE, NULL, MS_BIND | MS_REC, NULL) == 0;

@@ -14,7 +14,6 @@
 #include "cluster/lab/shell/subprocess.h"
 
 #include <limits.h>
-#include <stdbool.h>
 #include <sys/types.h>
 
 /* Descriptors of the inner mount namespace and of its root folder. They keep it alive. */

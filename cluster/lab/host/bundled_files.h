@@ -4,7 +4,6 @@
 
 #include "node/base/id.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

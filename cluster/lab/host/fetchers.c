@@ -76,7 +76,7 @@ static void await_turn(void)
 }
 
 /* In the child. SIGKILL is safe at any point, because the next fetch repeats an unfinished one. */
-static _Noreturn void fetch_for_ever(const struct cluster *c, struct proc_id id, pid_t parent)
+[[noreturn]] static void fetch_for_ever(const struct cluster *c, struct proc_id id, pid_t parent)
 {
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) {
         _exit(OUTCOME_IO);

@@ -4,8 +4,6 @@
 #ifndef CLUSTER_LAB_HOST_OWNER_H
 #define CLUSTER_LAB_HOST_OWNER_H
 
-#include <stdbool.h>
-
 /* Give a new file or folder to the owner of the folder that it is in. */
 void owner_inherit(const char *path);
 /* Give root's files in a folder to the folder's owner: now, and when this program ends. */

@@ -187,7 +187,7 @@ struct failure {
     int error;
 };
 
-static _Noreturn void give_up(int report, enum step step)
+[[noreturn]] static void give_up(int report, enum step step)
 {
     struct failure f = {step, errno};
     ssize_t ignored = write(report, &f, sizeof f);
@@ -235,8 +235,8 @@ static bool close_from(int first)
 
 /* In the child. It writes its own pid file before the exec, so that killing the command at any
  * point leaves no untracked daemon. */
-static _Noreturn void exec_daemon(const char *program, const char *log, const char *pid_path,
-                                  char *const argv[], int input, int report)
+[[noreturn]] static void exec_daemon(const char *program, const char *log, const char *pid_path,
+                                     char *const argv[], int input, int report)
 {
     (void)setsid();
 

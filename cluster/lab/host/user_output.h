@@ -5,7 +5,6 @@
 #ifndef CLUSTER_LAB_HOST_USER_OUTPUT_H
 #define CLUSTER_LAB_HOST_USER_OUTPUT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -51,7 +51,7 @@ struct user_program {
 
 /* -- The program. -- */
 
-static _Noreturn void give_up(const char *what)
+[[noreturn]] static void give_up(const char *what)
 {
     dprintf(STDERR_FILENO, "rehome: cannot %s: %s\n", what, strerror(errno));
     _exit(CANNOT_RUN);
@@ -75,7 +75,7 @@ static void set_environment(const json_t *variables)
     (void)unsetenv("NOTIFY_SOCKET");
 }
 
-static _Noreturn void become_program(const struct user_program_spec *spec, int output)
+[[noreturn]] static void become_program(const struct user_program_spec *spec, int output)
 {
     const int nothing = open("/dev/null", O_RDONLY | O_CLOEXEC);
     if (dup2(output, STDOUT_FILENO) < 0 || dup2(output, STDERR_FILENO) < 0 ||
@@ -235,8 +235,8 @@ static void watch(struct keeper *k)
     }
 }
 
-static _Noreturn void become_keeper(const struct user_program_spec *spec,
-                                    const struct user_program *p, int lifeline, int log)
+[[noreturn]] static void become_keeper(const struct user_program_spec *spec,
+                                       const struct user_program *p, int lifeline, int log)
 {
     struct keeper k = {
         .lifeline = lifeline, .log = log, .lines.out = p->stamped, .ending = p->ending};

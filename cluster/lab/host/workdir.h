@@ -29,7 +29,6 @@
 #include "cluster/terminal/outcome.h"
 #include "node/base/topology.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

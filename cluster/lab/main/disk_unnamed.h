@@ -6,8 +6,6 @@
 #ifndef CLUSTER_LAB_MAIN_DISK_UNNAMED_H
 #define CLUSTER_LAB_MAIN_DISK_UNNAMED_H
 
-#include <stdbool.h>
-
 struct fuse_session;
 
 /* Install the rewriting; call before the first request. Files are made in the folder `under`. */

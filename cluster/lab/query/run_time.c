@@ -4,7 +4,6 @@
 #include "node/base/nearest.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

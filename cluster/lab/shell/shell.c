@@ -8,7 +8,6 @@
 #include <inttypes.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -56,7 +55,7 @@ static int64_t now_ms(void)
 
 /* In the child: start a new session, so that ^C reaches only the parent, and die with the
  * parent. */
-static _Noreturn void exec_child(const char *const argv[], int fd, int stderr_fd, pid_t parent)
+[[noreturn]] static void exec_child(const char *const argv[], int fd, int stderr_fd, pid_t parent)
 {
     union {
         const char *const *given;

@@ -75,8 +75,8 @@ static void widen_path(void)
     }
 }
 
-static _Noreturn void exec_child(const char *const argv[], const char *netns, int in, int out,
-                                 pid_t parent)
+[[noreturn]] static void exec_child(const char *const argv[], const char *netns, int in, int out,
+                                    pid_t parent)
 {
     union {
         const char *const *given;

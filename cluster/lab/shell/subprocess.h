@@ -4,7 +4,6 @@
 
 #include "node/base/err.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define SUBPROCESS_OUTPUT_LEN 4096

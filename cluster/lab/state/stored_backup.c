@@ -23,7 +23,7 @@
 #define OTHER_FILE "rehome raft backup OTHER_FILE"
 #define MOVE_AWAY  "move that file away, or choose another name"
 
-_Static_assert(BACKUP_TAKEN_LEN >= STAMP_LEN, "a stamp fits");
+static_assert(BACKUP_TAKEN_LEN >= STAMP_LEN, "a stamp fits");
 
 int stored_backup_extract(const struct cluster *c, const struct raft_image *image,
                           struct backup *ret)

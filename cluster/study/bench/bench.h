@@ -4,7 +4,6 @@
 #define CLUSTER_STUDY_BENCH_BENCH_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define BENCH_ROUNDS_MAX 200

@@ -108,7 +108,7 @@ static void add_proc(struct graph *g, const struct topology *t, struct proc_id i
 
 static void add_group(struct graph *g, const struct topology *t, uint32_t group)
 {
-    _Static_assert(1 + GROUP_MEMBERS_MAX <= FACT_VERTICES, "a fact holds a group and its members");
+    static_assert(1 + GROUP_MEMBERS_MAX <= FACT_VERTICES, "a fact holds a group and its members");
     struct fact fact = {HASH(FACT_GROUP), {group_vertex(group)}};
     for (uint32_t i = 0; i < t->groups[group].members_n; i++) {
         fact.about[1 + i] = t->groups[group].members[i].v;

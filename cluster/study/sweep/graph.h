@@ -4,7 +4,6 @@
 #ifndef CLUSTER_STUDY_SWEEP_GRAPH_H
 #define CLUSTER_STUDY_SWEEP_GRAPH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -43,7 +43,7 @@ static const struct measure measures[] = {
     {"stale_reads_percent", "Stale reads", "%", "replication", "stale_reads_percent", MEASURE_ONE},
     {LATENCY("stale_max", "Staleness of a read (a trial's worst)")},
 };
-_Static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
+static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
 
 const struct measure *measure_at(uint32_t figure)
 {

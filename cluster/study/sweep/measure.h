@@ -8,7 +8,6 @@
 #include "node/base/nearest.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define MEASURES         30

@@ -7,7 +7,6 @@
 #define CLUSTER_STUDY_SWEEP_SETTING_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 #define SETTING_NAME_LEN   64

@@ -174,7 +174,7 @@ static json_t *phones_of(const struct site_state *s)
 {
     static const char idle[] = ".abcdefghijklmnopqrstu";
     static const char talking[] = "!ABCDEFGHIJKLMNOPQRSTU";
-    _Static_assert(sizeof idle == NODES_MAX + 2, "every node has a letter");
+    static_assert(sizeof idle == NODES_MAX + 2, "every node has a letter");
     char *cells = memory_bytes(s->count[SITE_PHONES] + 1);
 
     for (uint32_t i = 0; i < s->count[SITE_PHONES]; i++) {

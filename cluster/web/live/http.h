@@ -5,7 +5,6 @@
 #define CLUSTER_WEB_LIVE_HTTP_H
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <uv.h>
 

@@ -77,7 +77,7 @@ static struct news_item *wave(struct news *all, const struct event *e, enum news
     return item;
 }
 
-_Static_assert(NEWS_MAX < 64, "each item can have a bit of its own");
+static_assert(NEWS_MAX < 64, "each item can have a bit of its own");
 
 static uint64_t new_mark(struct news *all)
 {

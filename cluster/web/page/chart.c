@@ -109,8 +109,8 @@ struct labels {
     struct label all[LABELS_MAX];
 };
 
-_Static_assert(2 * (PLOT_COLUMNS / COLUMN + 1) <= LABELS_MAX,
-               "the lines of faults and of their ends fit");
+static_assert(2 * (PLOT_COLUMNS / COLUMN + 1) <= LABELS_MAX,
+              "the lines of faults and of their ends fit");
 
 static void add_label(struct labels *l, struct label *label)
 {

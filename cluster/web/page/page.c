@@ -3,7 +3,6 @@
 #include "node/base/err.h"
 
 #include <stdarg.h>
-#include <stdbool.h>
 #include <string.h>
 
 /* page_fragments.html, embedded by the build. */

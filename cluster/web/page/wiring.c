@@ -31,7 +31,7 @@ static void add(struct column *columns, struct wiring_box *b)
 /* The box of a group. */
 static uint32_t box_of(const struct topology *t, uint32_t group)
 {
-    _Static_assert(WIRING_GROUPS_MAX <= NODES_MAX, "either kind of box has room");
+    static_assert(WIRING_GROUPS_MAX <= NODES_MAX, "either kind of box has room");
     if (t->groups_n <= WIRING_GROUPS_MAX) {
         return PROCS_MAX + 1 + group;
     }

@@ -9,8 +9,8 @@
  * NUL. */
 #define ITEM_HEAD 4
 
-_Static_assert(GED188_FLOATING_MAX + 256 <= GED188_MESSAGE_MAX,
-               "whatever a message holds can be sent");
+static_assert(GED188_FLOATING_MAX + 256 <= GED188_MESSAGE_MAX,
+              "whatever a message holds can be sent");
 
 static uint32_t get(const uint8_t *from, size_t bytes)
 {

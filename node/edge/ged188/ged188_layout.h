@@ -8,7 +8,6 @@
 
 #include "node/edge/ged188/ged188_fields.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define GED188_VERSION_MIN 15

@@ -6,7 +6,7 @@
 #define SLOT_BITS   16
 #define SLOT_DIGITS 4 /* the first of a tag, which name its slot */
 
-_Static_assert(SIP_CALLS_MAX < 1 << SLOT_BITS, "a slot fits into a line, a tag and a chain");
+static_assert(SIP_CALLS_MAX < 1 << SLOT_BITS, "a slot fits into a line, a tag and a chain");
 
 static const char hex[] = "0123456789abcdef";
 

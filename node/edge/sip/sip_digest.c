@@ -81,7 +81,7 @@ void sip_digest_nonce(const uint8_t key[SIP_KEY_BYTES], uint64_t serial, uint32_
                       char ret[SIP_NONCE_LEN])
 {
     uint8_t bytes[sizeof serial + MD5_SIZE];
-    _Static_assert(2 * sizeof bytes + 1 == SIP_NONCE_LEN, "a nonce is these bytes in hexadecimal");
+    static_assert(2 * sizeof bytes + 1 == SIP_NONCE_LEN, "a nonce is these bytes in hexadecimal");
 
     for (size_t i = 0; i < sizeof serial; i++) {
         bytes[i] = (uint8_t)(serial >> 8 * (sizeof serial - 1 - i));

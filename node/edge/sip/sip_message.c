@@ -8,9 +8,9 @@
 #define CSEQ_MAX    0x7fffffffu
 
 #define URI_TOO_LONG "a URI has more than 2048 bytes"
-_Static_assert(SIP_MESSAGE_MAX == 8192 && SIP_URI_MAX == 2048 && SIP_HEADERS_MAX == 256 &&
-                   SIP_HOPS_MAX == 70,
-               "the texts of flaws name these limits");
+static_assert(SIP_MESSAGE_MAX == 8192 && SIP_URI_MAX == 2048 && SIP_HEADERS_MAX == 256 &&
+                  SIP_HOPS_MAX == 70,
+              "the texts of flaws name these limits");
 
 static const char *const methods[SIP_METHOD_COUNT] = {
     [SIP_METHOD_OTHER] = "?",         [SIP_METHOD_REGISTER] = "REGISTER",

@@ -2,7 +2,6 @@
 #ifndef NODE_EDGE_SIP_SIP_TEXT_H
 #define NODE_EDGE_SIP_SIP_TEXT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

@@ -15,7 +15,7 @@ enum tag_kind { TAG_OTHER = 1, TAG_REGISTER };
 #define FULL_RETRY_MS         100
 #define SECOND_US             1000000
 
-_Static_assert(TAG_KIND_SHIFT + 4 <= CALLMANAGER_TAG_BITS, "the fields fit into a tag");
+static_assert(TAG_KIND_SHIFT + 4 <= CALLMANAGER_TAG_BITS, "the fields fit into a tag");
 
 static uint64_t tag_of(const struct callmanager *cm, enum tag_kind kind, struct device_id device,
                        uint64_t counter)

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-_Static_assert(SKILLS_MAX <= UINT16_MAX && ROUTER_CALLS_MAX <= UINT16_MAX, "they fit a place");
+static_assert(SKILLS_MAX <= UINT16_MAX && ROUTER_CALLS_MAX <= UINT16_MAX, "they fit a place");
 
 void router_init(struct router *r, const struct topology *topology, const struct world *world,
                  const struct grants *grants)

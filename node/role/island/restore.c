@@ -7,8 +7,8 @@
 #define DEVICE_BITS 17
 #define DEVICE_MASK ((UINT64_C(1) << DEVICE_BITS) - 1)
 
-_Static_assert(DEVICES_MAX <= DEVICE_MASK, "every device fits into a tag");
-_Static_assert(ISLAND_TAG_BITS - DEVICE_BITS >= 40, "no run has more requests than fit into a tag");
+static_assert(DEVICES_MAX <= DEVICE_MASK, "every device fits into a tag");
+static_assert(ISLAND_TAG_BITS - DEVICE_BITS >= 40, "no run has more requests than fit into a tag");
 
 bool restore_may_propose(const struct island *is)
 {

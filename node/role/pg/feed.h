@@ -8,7 +8,6 @@
 #include "node/base/err.h"
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define FEED_ACK_EVENTS 32 /* acknowledge after at most this many events */

@@ -10,8 +10,6 @@
 #include "node/base/time.h"
 #include "proto/msg.h"
 
-#include <stdbool.h>
-
 #define STANDBY_ROWS_ROWS 256     /* when full, the standby writes the oldest row itself */
 #define STANDBY_ROWS_US   1000000 /* a working disk stores a row in much less time */
 /* A side reports its disk from then on, so that the report arrives before a row expires. */

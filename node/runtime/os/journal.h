@@ -10,8 +10,6 @@
 #include "node/base/event.h"
 #include "node/base/topology.h"
 
-#include <stdbool.h>
-
 #define JOURNAL_TEXT_LEN 160
 
 /* X(NAME, id, priority as of syslog(3)): the entries that the catalogue explains. */

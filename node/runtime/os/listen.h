@@ -5,7 +5,6 @@
 
 #include "node/base/err.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* `error` is an errno. Returns ERR_IN_USE, or ERR_IO if the error is not about the address. */

@@ -9,7 +9,6 @@
 #include "node/base/err.h"
 #include "node/base/time.h"
 
-#include <stdbool.h>
 #include <uv.h>
 
 #define LOOP_LATE_US 50000 /* a longer delay is traced as EVENT_LOOP_LATE */

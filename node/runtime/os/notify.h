@@ -5,7 +5,6 @@
 #ifndef NODE_RUNTIME_OS_NOTIFY_H
 #define NODE_RUNTIME_OS_NOTIFY_H
 
-#include <stdbool.h>
 #include <uv.h>
 
 /* The caller provides the storage, which must outlive the loop. */

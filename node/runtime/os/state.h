@@ -5,7 +5,6 @@
 #include "node/base/err.h"
 #include "node/base/id.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 
 #define STATE_COUNT_FILE "incarnation"

@@ -28,7 +28,7 @@
 /* One timer drives both the mark and raft_watch. */
 #define TURN_MS RAFT_WATCH_TURN_MS
 
-_Static_assert(RAFT_DISK_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
+static_assert(RAFT_DISK_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
 
 struct raft_disk {
     struct raft_disk_config config;

@@ -10,9 +10,9 @@
 #define CLUSTER_AT  (TAG_AT + MAGIC_LEN)
 #define PROOF_TEXT  (1 + MAGIC_LEN + 8 + 8 + 2 * RAFT_GREETING_NONCE_LEN)
 
-_Static_assert(RAFT_GREETING_KEY_LEN == crypto_box_BEFORENMBYTES, "a Diffie-Hellman secret");
-_Static_assert(RAFT_GREETING_KEY_LEN == crypto_auth_KEYBYTES, "is a key for an HMAC");
-_Static_assert(RAFT_GREETING_PROOF_LEN == crypto_auth_BYTES, "a proof is an HMAC");
+static_assert(RAFT_GREETING_KEY_LEN == crypto_box_BEFORENMBYTES, "a Diffie-Hellman secret");
+static_assert(RAFT_GREETING_KEY_LEN == crypto_auth_KEYBYTES, "is a key for an HMAC");
+static_assert(RAFT_GREETING_PROOF_LEN == crypto_auth_BYTES, "a proof is an HMAC");
 
 static const uint8_t magic[MAGIC_LEN] = {'R', 'H', 'R', 'A', 'F', 'T', '0', '1'};
 static const uint8_t tag[MAGIC_LEN] = {'C', 'L', 'U', 'S', 'T', 'E', 'R', '1'};

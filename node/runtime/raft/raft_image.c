@@ -19,7 +19,7 @@ struct head {
     uint64_t roster, generation, term, index, starts, voters, standbys;
     uint64_t epoch; /* only after MAGIC_ERA */
 };
-_Static_assert(sizeof(struct head) == 80, "the head is stored as it is");
+static_assert(sizeof(struct head) == 80, "the head is stored as it is");
 
 static size_t head_length(bool begins_era)
 {

@@ -7,7 +7,6 @@
 #ifndef NODE_RUNTIME_RAFT_RAFT_REACHED_H
 #define NODE_RUNTIME_RAFT_RAFT_REACHED_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* `rehome-node OPTION STATE_DIR` exits with 0 if raft_reached_is_ahead. */

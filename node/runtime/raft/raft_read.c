@@ -7,7 +7,7 @@
 #include <raft/uv.h>
 #include <stdio.h>
 
-_Static_assert(RAFT_READ_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
+static_assert(RAFT_READ_TEXT_LEN == RAFT_CHECK_TEXT_LEN, "one text");
 
 /* -- Loading. libraft wants a transport even if it never starts. -- */
 

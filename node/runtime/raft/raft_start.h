@@ -7,8 +7,6 @@
 
 #include "node/base/err.h"
 
-#include <stdbool.h>
-
 #define RAFT_START_FILE "start-mark"
 #define RAFT_START_LEN  32
 

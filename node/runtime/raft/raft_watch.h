@@ -9,7 +9,6 @@
 #define NODE_RUNTIME_RAFT_RAFT_WATCH_H
 
 #include <raft.h>
-#include <stdbool.h>
 #include <uv.h>
 
 #define RAFT_WATCH_TEXT_LEN 256

@@ -6,7 +6,6 @@
 #define NODE_RUNTIME_STORE_RESCUE_H
 
 #include <sqlite3.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Copy the rows of every table that exists in `fresh`. Returns false if `fresh` cannot be

@@ -15,7 +15,6 @@
 #include "node/runtime/os/loop.h"
 
 #include <sqlite3.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct store_mark {

@@ -5,7 +5,6 @@
 #include "node/runtime/sip_secrets.h"
 
 #include <errno.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>

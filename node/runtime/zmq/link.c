@@ -184,7 +184,7 @@ enum err link_dial(const struct link_shared *shared, const char *from, const cha
 
 void link_out_begin(struct link_out *out, size_t len)
 {
-    _Static_assert(sizeof out->message >= sizeof(zmq_msg_t), "room for a zmq_msg_t");
+    static_assert(sizeof out->message >= sizeof(zmq_msg_t), "room for a zmq_msg_t");
     zmq_msg_t *message = (zmq_msg_t *)(void *)out->message;
     int rc = zmq_msg_init_size(message, len);
     ASSERT(rc == 0);

@@ -32,7 +32,7 @@ struct cluster_seen {
 };
 
 /* Prints the error and exits with status 1. */
-_Noreturn void hostile_give_up(const char *format, ...) __attribute__((format(printf, 1, 2)));
+[[noreturn]] void hostile_give_up(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Fills `targets` from the kernel's socket tables. */
 void targets_find(struct cluster_seen *c);

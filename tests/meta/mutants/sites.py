@@ -12,7 +12,7 @@ Edit = tuple[int, int, str]  # replace the text from one offset to another; `@` 
 
 NO_CODE = re.compile(r"""/\*.*?\*/|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|^#(?:\\\n|[^\n])*""", re.S | re.M)
 FUNCTION = re.compile(r"^\w[^;{}(]*?(\w+)\([^;{}]*\)\n(\{\n.*?^\})", re.S | re.M)
-ASSERTION = re.compile(r"\b(?:ASSERT|ASSERT_SLOW|UNREACHABLE|_Static_assert)\(")
+ASSERTION = re.compile(r"\b(?:ASSERT|ASSERT_SLOW|UNREACHABLE|static_assert)\(")
 CONDITION = re.compile(r"\b(?:if|while) \(")
 CALL = re.compile(r"(?<=[;{}:])\s*\n +((?:\(void\))?\w+(?:(?:\.|->)\w+)*)\(")
 COMPARISON = re.compile(r"(?<= )[<>]=?(?=\s)")

@@ -5,7 +5,6 @@
 
 #include "cluster/judge/check/history/excuse.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define CASES_REASONS_MAX 12

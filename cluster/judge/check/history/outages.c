@@ -13,9 +13,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-_Static_assert(FAULT_EVENT_HARMLESS_US *FAULT_EVENT_HARMLESS_PART <=
-                   TOLERANCE_EITHER_ORDER_EXACT_US,
-               "the news of a leg passes several links, and each may have a harmless delay");
+static_assert(FAULT_EVENT_HARMLESS_US * FAULT_EVENT_HARMLESS_PART <=
+                  TOLERANCE_EITHER_ORDER_EXACT_US,
+              "the news of a leg passes several links, and each may have a harmless delay");
 
 struct finder {
     struct history *h;

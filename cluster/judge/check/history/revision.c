@@ -4,7 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
-_Static_assert(REVISION_1_3 == EVENT_SERVICE_REVISION, "each revision has a name");
+static_assert(REVISION_1_3 == EVENT_SERVICE_REVISION, "each revision has a name");
 
 const char *revision_release(enum revision revision)
 {

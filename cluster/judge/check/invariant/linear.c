@@ -14,7 +14,7 @@
 #define BIT(i)      (UINT64_C(1) << (i))
 #define SOMEBODY    UINT16_MAX /* an owner that no answer revealed */
 
-_Static_assert(LINEAR_ROWS_MAX <= PLACE_MASK, "a place fits");
+static_assert(LINEAR_ROWS_MAX <= PLACE_MASK, "a place fits");
 
 /* A possible state of the device's row, and the pending operations that it already includes. */
 struct row {

@@ -116,7 +116,7 @@ static void fill_node(const struct replay *r, struct proc_id proc, struct msg_op
     n->ctimanager = life->ctimanager;
     n->lease = life->lease;
     n->abstains = life->abstains;
-    _Static_assert(sizeof n->fallback == sizeof life->fallback, "the whole setting is copied");
+    static_assert(sizeof n->fallback == sizeof life->fallback, "the whole setting is copied");
     memcpy(n->fallback, life->fallback, sizeof n->fallback);
 
     n->devices = topology_devices(r->topology);

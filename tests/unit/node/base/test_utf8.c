@@ -2,7 +2,6 @@
 #include "node/base/utf8.h"
 #include "tests/unit/unit.h"
 
-#include <stdbool.h>
 #include <string.h>
 
 #define ROUNDS 2000

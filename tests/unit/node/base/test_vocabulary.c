@@ -2,7 +2,6 @@
 #include "tests/unit/unit.h"
 
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 /* One vocabulary list, with its enum type erased so that the tests can loop over all lists. */
