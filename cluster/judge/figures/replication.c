@@ -4,6 +4,7 @@
 #include "node/base/memory.h"
 #include "node/base/percentile.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 #define GRAIN_US   1000
@@ -44,7 +45,9 @@ static void merge(struct replication_sample *into, const struct replication_samp
         into->first_us = later->first_us;
     }
     into->commits += later->commits;
-    into->sum_us += min(later->sum_us, INT64_MAX - into->sum_us);
+    if (ckd_add(&into->sum_us, into->sum_us, later->sum_us)) {
+        into->sum_us = INT64_MAX;
+    }
     into->longest_us = max(into->longest_us, later->longest_us);
 
     for (size_t v = 1; v <= NODES_MAX; v++) {

@@ -6,6 +6,7 @@
 #include "node/base/minmax.h"
 #include "node/base/whole.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -392,7 +393,8 @@ uint32_t site_procs_commits(const struct event *e)
     }
 
     const int64_t mean_us = event_raft_commits_mean(e);
-    return mean_us >= 0 && mean_us <= INT64_MAX / e->epoch ? e->epoch : 0;
+    int64_t sum_us;
+    return mean_us >= 0 && !ckd_mul(&sum_us, mean_us, e->epoch) ? e->epoch : 0;
 }
 
 static void take_commits(struct site_commits *c, const struct event *e)

@@ -6,6 +6,7 @@
 #include "node/database/database.h"
 
 #include <inttypes.h>
+#include <stdckdint.h>
 #include <stdio.h>
 #include <strings.h>
 
@@ -251,12 +252,12 @@ static void read_time(sqlite3_stmt *s, const struct columns *c, struct history_r
 {
     const int64_t dated_us = date_time_us(s, c);
     const int64_t wall_us = number(s, c->WallUs) > 0 ? number(s, c->WallUs) : dated_us;
-    if (c->DateTime >= 0 && __builtin_sub_overflow(dated_us, wall_us, &row->misdated_us)) {
+    if (c->DateTime >= 0 && ckd_sub(&row->misdated_us, dated_us, wall_us)) {
         row->misdated_us = INT64_MAX;
     }
 
     row->skew_us = number(s, c->SkewUs);
-    if (__builtin_sub_overflow(wall_us, row->skew_us, &row->at_us)) {
+    if (ckd_sub(&row->at_us, wall_us, row->skew_us)) {
         row->at_us = 0; /* matches no leg */
     }
 }
