@@ -6,6 +6,7 @@
 #ifndef NODE_BASE_ERR_H
 #define NODE_BASE_ERR_H
 
+/* Unlike [[nodiscard]], a cast to void does not silence this. */
 #define MUST_CHECK __attribute__((warn_unused_result))
 
 #define ERR_MAP(X)                                   \
@@ -26,7 +27,7 @@
     X(IN_USE, "an address or a file is in use")      \
     X(PERMISSION, "not permitted")
 
-enum err {
+enum [[nodiscard]] err {
 #define X(name, text) ERR_##name,
     ERR_MAP(X)
 #undef X
