@@ -60,9 +60,9 @@ static void append_visible(struct frame *f, const char *text)
     }
 }
 
-static const char *const escapes[] = {
-    [FRAME_PLAIN] = "",        [FRAME_BOLD] = "\033[1m",   [FRAME_DIM] = "\033[2m",
-    [FRAME_GOOD] = "\033[32m", [FRAME_BAD] = "\033[1;31m", [FRAME_MARK] = "\033[36m"};
+static const char *const escapes[] = {[FRAME_PLAIN] = "",         [FRAME_BOLD] = "\033[1m",
+                                      [FRAME_DIM] = "\033[2m",    [FRAME_GOOD] = "\033[32m",
+                                      [FRAME_BAD] = "\033[1;31m", [FRAME_MARK] = "\033[36m"};
 
 static void put(struct frame *f, enum frame_style style, const char *text)
 {

@@ -24,9 +24,7 @@ struct option_row {
 };
 
 /* A placeholder row that adds --run and --at, for a command that can inspect a recorded run. */
-/* clang-format off */
 #define OPTIONS_RUN {.name = "run"}
-/* clang-format on */
 
 /* The parsed command line: the shared options and the arguments. */
 struct options {

@@ -20,9 +20,7 @@
 
 #define MACHINE_PER_S 20000u /* registrations a second that a small machine can handle */
 
-/* clang-format off */
 #define MS(n) {.us = (n) * 1000LL}
-/* clang-format on */
 
 static const struct topology_timers profiles[] = {
     {

@@ -11,7 +11,7 @@
 #define BLOCK_BYTES  ((size_t)32 * 1024)
 #define SNIFF_BYTES  512
 #define REPLACEMENT  "\xEF\xBF\xBD" /* U+FFFD */
-#define NO_CONVERTER ((iconv_t) - 1)
+#define NO_CONVERTER ((iconv_t)-1)
 
 enum encoding { ENCODING_UNKNOWN, ENCODING_BYTES, ENCODING_UTF16_LE, ENCODING_UTF16_BE };
 

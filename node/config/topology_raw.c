@@ -17,11 +17,9 @@
 #define TEXT(key, type, member, flags, length)                                                \
     CYAML_FIELD_STRING_PTR(key, CYAML_FLAG_POINTER | MAYBE | (flags), struct type, member, 1, \
                            length)
-#define PLACE(type)    TEXT("place", type, place, 0, NAME_LEN - 1)
-#define OWN_NAME(type) TEXT("name", type, name, 0, NAME_LEN - 1)
-/* clang-format off */
+#define PLACE(type)           TEXT("place", type, place, 0, NAME_LEN - 1)
+#define OWN_NAME(type)        TEXT("name", type, name, 0, NAME_LEN - 1)
 #define MAPPING(type, fields) {CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct type, fields)}
-/* clang-format on */
 
 static const cyaml_strval_t roles[] = {{"publisher", RAW_PUBLISHER},
                                        {"subscriber", RAW_SUBSCRIBER}};

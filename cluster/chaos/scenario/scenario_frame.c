@@ -24,14 +24,12 @@
 
 /* -- The defaults. -- */
 
-/* clang-format off */
 #define STEP(kind, limit, words) {.step = SCENARIO_##kind, .within = limit, .text = words}
-/* clang-format on */
-#define HEALTHY     STEP(HEALTHY, "30s", "the cluster is healthy")
-#define TRAFFIC_OFF STEP(TRAFFIC_OFF, "5s", "no new calls")
-#define RECOVERY    STEP(LOOK_ON, "10s", "the bound for a recovery has passed")
-#define QUIET       STEP(QUIET, "60s", "all calls are over and all records delivered")
-#define SETTLED     STEP(SETTLED, "20s", "all nodes hold the same state")
+#define HEALTHY                  STEP(HEALTHY, "30s", "the cluster is healthy")
+#define TRAFFIC_OFF              STEP(TRAFFIC_OFF, "5s", "no new calls")
+#define RECOVERY                 STEP(LOOK_ON, "10s", "the bound for a recovery has passed")
+#define QUIET                    STEP(QUIET, "60s", "all calls are over and all records delivered")
+#define SETTLED                  STEP(SETTLED, "20s", "all nodes hold the same state")
 
 static const char all_backends[][NAME_LEN] = {"local", "netns", "sim"};
 static const char sim_backend[][NAME_LEN] = {"sim"};

@@ -14,8 +14,7 @@ struct line {
     struct jepsen_operation *of;
 };
 
-struct export
-{
+struct export {
     const struct topology *topology;
     struct jepsen_operation *operations;
     size_t n;

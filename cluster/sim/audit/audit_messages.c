@@ -31,9 +31,7 @@ static const char request[] = "an agent's request is not answered";
 static const char control[] = "a button of a desktop is not answered";
 static const char shown[] = "a ringing call is not shown on the desktop";
 
-/* clang-format off */
 #define FIELD(name) {offsetof(struct msg, name), sizeof((struct msg *)NULL)->name}
-/* clang-format on */
 
 static const struct exchange exchanges[MSG_COUNT] = {
     [MSG_STATION_REGISTER] = {registration, true, FIELD(station_register.device)},

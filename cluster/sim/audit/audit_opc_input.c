@@ -375,8 +375,8 @@ static enum leg state_after(const struct change *x, const struct msg_device_even
         return holds ? LEG_HOLDING : LEG_IDLE;
     }
 
-    static const enum leg begun[DEVICE_EVENT_COUNT] = {
-        [DEVICE_EVENT_ORIGINATED] = LEG_DIALING, [DEVICE_EVENT_RINGING] = LEG_RINGING};
+    static const enum leg begun[DEVICE_EVENT_COUNT] = {[DEVICE_EVENT_ORIGINATED] = LEG_DIALING,
+                                                       [DEVICE_EVENT_RINGING] = LEG_RINGING};
     static const enum leg found[LEG_COUNT] = {
         [LEG_DIALING] = LEG_DIALING, [LEG_RINGBACK] = LEG_DIALING,    [LEG_QUEUED] = LEG_DIALING,
         [LEG_RINGING] = LEG_RINGING, [LEG_CONNECTED] = LEG_CONNECTED, [LEG_HELD] = LEG_CONNECTED,

@@ -27,9 +27,9 @@ static json_t *interval_json(const struct measure_sum *sum)
 
 static json_t *figures_json(const struct sweep_sample *sample)
 {
-    static const char *const keys[MEASURE_STATS] = {
-        [MEASURE_MEAN] = "mean", [MEASURE_P50] = "p50",   [MEASURE_P99] = "p99",
-        [MEASURE_MAX] = "max",   [MEASURE_P999] = "p999", [MEASURE_MIN] = "min"};
+    static const char *const keys[MEASURE_STATS] = {[MEASURE_MEAN] = "mean", [MEASURE_P50] = "p50",
+                                                    [MEASURE_P99] = "p99",   [MEASURE_MAX] = "max",
+                                                    [MEASURE_P999] = "p999", [MEASURE_MIN] = "min"};
 
     json_t *figures = json_object();
     for (uint32_t i = 0; i < MEASURES; i++) {

@@ -253,10 +253,8 @@ static bool take_content_type(struct sip_message *m, struct sip_text value)
 
 enum occurrence { ANY_NUMBER, ONCE };
 
-/* clang-format off */
 #define HEADER(name, compact, occurrence, take) \
     {{name, sizeof(name) - 1}, compact, occurrence, take, "malformed " name, "more than one " name}
-/* clang-format on */
 
 static const struct known_header {
     struct sip_text name;

@@ -90,9 +90,9 @@ bool sip_text_number(struct sip_text t, uint32_t *ret)
 bool sip_text_hex(struct sip_text t, uint64_t *ret)
 {
     /* Each digit's value plus one. Comparing random digits would defeat branch prediction. */
-    static const uint8_t values[UINT8_MAX + 1] = {
-        ['0'] = 1, 2,  3,  4,  5,  6,          7,  8,  9,  10, ['A'] = 11,
-        12,        13, 14, 15, 16, ['a'] = 11, 12, 13, 14, 15, 16};
+    static const uint8_t values[UINT8_MAX + 1] = {['0'] = 1,  2,  3,          4,  5,  6,  7,  8,
+                                                  9,          10, ['A'] = 11, 12, 13, 14, 15, 16,
+                                                  ['a'] = 11, 12, 13,         14, 15, 16};
 
     uint64_t number = 0;
     for (size_t i = 0; i < t.n; i++) {

@@ -583,10 +583,8 @@ static bool logger_row_after(void *self, int64_t after, const int64_t held[2], s
     return err == ERR_OK && ret_msg->kind != MSG_NONE;
 }
 
-static enum err logger_restore(void *, void (*)(void *context, const struct msg *msg),
-                               void *context)
+static enum err logger_restore(void *, void (*)(void *context, const struct msg *msg), void *)
 {
-    (void)context;
     return ERR_OK; /* what the router needs is in the State table */
 }
 

@@ -57,10 +57,8 @@ static bool outbox_end(void *)
     return true;
 }
 
-static void outbox_settled(void *, bool, void (*)(void *context, const struct event *e),
-                           void *context)
+static void outbox_settled(void *, bool, void (*)(void *context, const struct event *e), void *)
 {
-    (void)context;
 }
 
 static enum err outbox_restore(void *self, void (*one)(void *context, const struct msg *msg),

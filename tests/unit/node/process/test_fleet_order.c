@@ -92,11 +92,9 @@ struct expected {
     enum agent_state after;
 };
 
-/* clang-format off */
-#define DONE(state) {REASON_NONE, false, AGENT_STATE_##state}
-#define NOTED(state) {REASON_NONE, true, AGENT_STATE_##state}
+#define DONE(state)         {REASON_NONE, false, AGENT_STATE_##state}
+#define NOTED(state)        {REASON_NONE, true, AGENT_STATE_##state}
 #define REFUSED(why, state) {REASON_##why, false, AGENT_STATE_##state}
-/* clang-format on */
 
 static const struct expected agents[AGENT_SETUPS][AGENT_REQUEST_COUNT] = {
     [CLOSED] = {[AGENT_REQUEST_LOGIN] = REFUSED(NOT_ACTIVE, READY),

@@ -68,10 +68,8 @@ static const char *story_of(struct call_id call, const struct event *events, siz
 }
 
 /* An event of CALL at the agent's phone. */
-/* clang-format off */
 #define AT_PHONE(name, source, ...) \
     {.kind = EVENT_##name, .proc = (source), .device = {1}, .call = CALL, __VA_ARGS__}
-/* clang-format on */
 
 #define STORY(events) story_of(CALL, events, sizeof(events) / sizeof((events)[0]), NULL)
 
