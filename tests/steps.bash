@@ -33,8 +33,37 @@ steps_needs() {
 }
 
 steps_begin() { # LOGS
-    logs=$1 passed=0 failed=0 skipped=0
+    logs=$1 passed=0 failed=0 skipped=0 kept=""
+    interruptible
 }
+
+# After Ctrl-C, bash would go on with the next part if the current one catches the signal, and a queue in the background would
+# ignore it.
+interruptible() { trap 'exit 130' INT; }
+
+# Prints nothing if a file differs from the commit, or without git.
+clean_commit() {
+    local changes
+    changes=$(git status --porcelain 2>/dev/null) && [ -z "$changes" ] && git rev-parse HEAD 2>/dev/null
+}
+
+# steps_keep FOLDER: from now on, the log of a part that passes is kept in FOLDER/COMMIT, and a group skips the parts that are there.
+steps_keep() {
+    commit=$(clean_commit) || { echo "These are not the files of a commit, so every part runs, and a later run cannot resume."; return; }
+    kept=$1/$commit
+    mkdir -p "$kept"
+}
+
+# keep NAME: a part proves nothing about the commit if it could not run here, or if a file has changed meanwhile.
+keep() {
+    local status took word good bad left
+    [ -n "$kept" ] && [ "$(clean_commit)" = "$commit" ] || return 0
+    judge "$logs/$1.log"
+    rm -f "$kept/$1.log.end"
+    [ "$word" != ok ] || cp "$logs/$1.log" "$logs/$1.log.end" "$kept"
+}
+
+has_passed() { [ -n "$kept" ] && [ -s "$kept/$1.log.end" ]; }
 
 # details LOG: print the failed tests of a log from TAP, ctest or lint, and the end of any other log.
 details() {
@@ -82,6 +111,7 @@ run() {
     "${@:2}" >"$log" 2>&1
     status=$?
     echo "$status $((($(date +%s%N) - started) / 100000000))" >"$log.end"
+    keep "$1"
 }
 
 # tell NAME: print the result line of a finished step, and add to the totals.
@@ -125,20 +155,45 @@ steps_lane() { # TABLE GROUP LANE
     awk -v group="$2" -v lane="$3" 'index("," $2 ",", "," group ",") && $3 == lane' <<<"$1"
 }
 
-steps_run_idly() { # TABLE GROUP LANE
-    idly
+steps_queue() { # TABLE GROUP LANE
+    interruptible
     each run "$(steps_lane "$@")"
 }
 
+steps_run_idly() { # TABLE GROUP LANE
+    idly
+    steps_queue "$@"
+}
+
+# steps_resume TABLE GROUP: tell the kept results of the group, and set `due` to the rows that are left.
+steps_resume() {
+    local row name groups resumed=0
+    due=""
+    while IFS= read -r row; do
+        read -r name groups _ <<<"$row"
+        if [[ ",$groups," == *",$2,"* ]] && has_passed "$name"; then
+            [ "$((resumed++))" != 0 ] || echo "These parts have passed on ${commit:0:8}, and are not run again (remove $kept to repeat them):"
+            cp "$kept/$name.log" "$kept/$name.log.end" "$logs"
+            tell "$name"
+        else
+            due+=$row$'\n'
+        fi
+    done <<<"$1"
+    [ "$resumed" = 0 ] || echo "The other parts:"
+}
+
 steps_run_group() { # TABLE GROUP
-    local lane also computes single fills
-    each run "$(steps_lane "$@" also)" &
+    local lane due also computes single fills
+    steps_resume "$@"
+    set -- "$due" "$2"
+
+    steps_queue "$@" also &
     also=$!
     steps_run_idly "$@" computes &
     computes=$!
     steps_run_idly "$@" single &
     single=$!
-    tail --pid "$computes" --sleep-interval 0.1 --follow /dev/null && steps_run_idly "$@" fills &
+    { interruptible && tail --pid "$computes" --sleep-interval 0.1 --follow /dev/null && steps_run_idly "$@" fills; } &
     fills=$!
 
     each step "$(steps_lane "$@" waits)"
