@@ -4,8 +4,8 @@ add_test(NAME planted__a_test_that_does_not_exist_fails COMMAND test_err test_er
 set_tests_properties(planted__a_test_that_does_not_exist_fails PROPERTIES WILL_FAIL TRUE LABELS planted)
 
 # Gates that are shown to fail: each of these must end badly.
-add_executable(planted unit/planted/fails.c)
-rehome_compile(planted)
+rehome_test_program(planted unit/planted/fails.c)
+add_dependencies(quick-tests planted)
 rehome_link(planted USES base PACKAGES cmocka)
 set(plants claim)
 if(REHOME_SANITIZE)

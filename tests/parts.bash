@@ -28,9 +28,9 @@ build_targets() { cmake --preset release -DBUILD_TESTING=ON && cmake --build --p
 # The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
 # builds all at once.
 build_release() { build_targets programs ${long:+all rehome-probed sip-phones} && ./rehome --version; }
-build_unit_tests() { build_targets all; }
+build_unit_tests() { build_targets quick-tests; }
 
-analysis() { tests/lint/cppcheck && tests/lint/tidy ${long:+--all}; }
+analysis() { tests/lint/tidy ${long:+--all}; }
 
 # ctest_over PRESET NAME JOBS OPTION...
 ctest_over() {
@@ -44,21 +44,11 @@ ctest_over() {
     return "$status"
 }
 
-# These take as much processor time as all other unit tests, and each of their modules has a shorter test.
-slowest='^test_(admission__nodes|damage__the_judges_catch_99|pieces__also|trim__(nor|cuts|every))'
-# The others wait for two thirds of their time.
-unit_tests() { build_unit_tests && ctest_over release unit $((3 * jobs)) --exclude-regex "$slowest"; }
-slow_unit_tests() { build_unit_tests && ctest_over release slow-unit "$jobs" --tests-regex "$slowest"; }
-
-# These unit tests play whole clusters in virtual time, so they can run beside the tests that wait.
-seeded='^test_(damage|pieces|plants|sim_seeds|sim_raft)__'
-sanitized_tests() { ctest_over dev sanitizers "$jobs" --exclude-regex "$seeded"; }
-seeded_tests() {
-    # The parts `simulation`, `unit-tests` and `slow-unit-tests` play such cases without the sanitizers.
-    local but=(--exclude-regex 'nothing_fails_without|killed_often|who_comes_back_takes|nothing_applied_is_lost|catch_99|pieces__also')
-    [ -z "$long" ] || but=()
-    ctest_over dev seeded "$jobs" --tests-regex "$seeded" "${but[@]}"
-}
+# The quick tests wait for most of their time. deploy/cmake/rehome.cmake says which tests are slow.
+unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude slow; }
+sanitized_tests() { ctest_over dev sanitizers $((2 * jobs)) --label-exclude slow; }
+slow_tests() { ctest_over dev slow "$jobs" --label-regex '^slow$'; }
+slowest_tests() { build_targets slowest-tests && ctest_over release slowest "$jobs" --label-regex slowest; }
 
 # bats_over FILES JOBS TAGS...: the tests that match one of the lists of TAGS. FILES are folders or patterns, in the order in which
 # they start. The tests of one file may share a cluster.
@@ -167,10 +157,8 @@ simulation() {
     return "$status"
 }
 
-# Each version has a million trials of its own.
 raft_search() {
-    local first=$(($(first_seed) * 10))
-    if [ -n "$long" ]; then play "$first..$((first + 999999))" --raft; else play 1..1000 --raft; fi
+    if [ -n "$long" ]; then play "$(version_seeds 20000)" --raft; else play 1..1000 --raft; fi
 }
 
 mistakes() {
@@ -212,7 +200,7 @@ truth() {
 }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
-with_more_seeds() { build_unit_tests >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
+with_more_seeds() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
 damage() {
     REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces &&
         REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault &&

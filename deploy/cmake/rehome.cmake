@@ -3,7 +3,7 @@
 #   rehome_library(NAME [PURE] [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
 #   rehome_program(NAME SOURCES a.c … [USES name …] [PACKAGES name …] [DESTINATION dir])
 #   rehome_bench(NAME [USES name …] [PACKAGES name …] [SOURCES more.c …])
-#   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds])
+#   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds] [SLOW test …] [SLOWEST test …])
 #   rehome_fixture(NAME SOURCES a.c … [USES name …] [PACKAGES name …])
 #   rehome_embed(OUT_VARIABLE symbol file)
 #
@@ -209,15 +209,37 @@ function(rehome_fixture name)
     add_library(${target} STATIC ${arg_SOURCES})
     # tests/lint/symbols.py takes every librehome_*.a for a part of the product.
     set_target_properties(${target} PROPERTIES OUTPUT_NAME fixture_${name})
+    set(REHOME_OPTIMISE -Og)
     rehome_compile(${target})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
+endfunction()
+
+# The programs of the tests that run on the release build: in ./check, and in CI.
+add_custom_target(quick-tests)
+add_custom_target(slowest-tests)
+
+# There are over 300 programs of tests, and most link much of the product. mold does that several times as fast as ld.
+find_program(MOLD mold)
+
+# rehome_test_program(TARGET SOURCE…): a test spends its time in the product, so its own code is not worth optimising.
+function(rehome_test_program target)
+    set(REHOME_OPTIMISE -O0)
+    add_executable(${target} ${ARGN})
+    rehome_compile(${target})
+    if(MOLD)
+        set_target_properties(${target} PROPERTIES LINKER_TYPE MOLD)
+    endif()
 endfunction()
 
 # Builds tests/unit/FOLDER/test_NAME.c, where FOLDER is the one that calls this.
 # One binary per module, each of its tests in a process of its own: the names are read from the source,
 # and the binary runs the one that its argument names (tests/unit/unit.h).
+#
+# A test that computes for over two seconds is SLOW: ./check leaves it to CI, which runs it with the sanitizers. One that would
+# take minutes with those is SLOWEST, and runs without them. Both run at idle priority, so they must have no deadline of their own.
+# Each word is how some tests' names go on after `test_NAME__`; `.` stands for all that are not SLOWEST.
 function(rehome_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIMEOUT" "SOURCES;USES;PACKAGES")
+    cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIMEOUT" "SOURCES;USES;PACKAGES;SLOW;SLOWEST")
     rehome_no_leftovers()
     if(NOT BUILD_TESTING)
         return()
@@ -228,27 +250,44 @@ function(rehome_test name)
     file(RELATIVE_PATH folder ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
     set(source ${PROJECT_SOURCE_DIR}/tests/unit/${folder}/test_${name}.c)
     set(target test_${name})
-    set(REHOME_OPTIMISE -O1)
-    add_executable(${target} ${source} $<TARGET_OBJECTS:unit_main> ${arg_SOURCES})
-    rehome_compile(${target})
+    rehome_test_program(${target} ${source} $<TARGET_OBJECTS:unit_main> ${arg_SOURCES})
     rehome_link(${target} USES ${arg_USES} PACKAGES cmocka ${arg_PACKAGES})
 
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
     file(READ ${source} text)
-    string(REGEX MATCHALL "\nTEST(_WITH)?\\([ \n]*[A-Za-z0-9_]+" heads "${text}")
-    if(NOT heads)
+    string(REGEX MATCHALL "\nTEST(_WITH)?\\([ \n]*[A-Za-z0-9_]+" tests "${text}")
+    if(NOT tests)
         message(FATAL_ERROR "${source}: no `TEST(test_${name}__…)` in it")
     endif()
-    foreach(head IN LISTS heads)
-        string(REGEX REPLACE ".*[( \n]" "" test "${head}")
+    list(TRANSFORM tests REPLACE ".*[( \n]" "")
+    foreach(test IN LISTS tests)
         if(NOT test MATCHES "^test_${name}__.")
             message(FATAL_ERROR "${source}: `${test}` does not begin with test_${name}__")
         endif()
         add_test(NAME ${test} COMMAND ${target} ${test} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
-        # COST starts the tests with long timeouts first, so that none of them runs alone at the end.
-        set_tests_properties(${test} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit
-                             SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
     endforeach()
+    # COST starts the tests with long timeouts first, so that none of them runs alone at the end.
+    set_tests_properties(${tests} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit
+                         SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
+
+    foreach(pace SLOWEST SLOW)
+        foreach(words IN LISTS arg_${pace})
+            set(named ${tests})
+            list(FILTER named INCLUDE REGEX "^test_${name}__${words}")
+            if(NOT named)
+                message(FATAL_ERROR "${source}: ${pace} names test_${name}__${words}…, but no test begins so")
+            endif()
+            string(TOLOWER ${pace} label)
+            set_tests_properties(${named} PROPERTIES LABELS ${label} TIMEOUT 1200)
+            list(REMOVE_ITEM tests ${named})
+        endforeach()
+    endforeach()
+    if(tests)
+        add_dependencies(quick-tests ${target})
+    endif()
+    if(arg_SLOWEST)
+        add_dependencies(slowest-tests ${target})
+    endif()
 endfunction()
 
 # tests/bench/bench_NAME.c: a measurement, run by hand.
@@ -278,8 +317,7 @@ function(rehome_fuzz name)
     if(EXISTS ${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/${name})
         list(PREPEND corpus tests/fuzz/corpus/${name})
     endif()
-    add_executable(${target} ${PROJECT_SOURCE_DIR}/tests/fuzz/fuzz_${name}.c ${arg_SOURCES})
-    rehome_compile(${target})
+    rehome_test_program(${target} ${PROJECT_SOURCE_DIR}/tests/fuzz/fuzz_${name}.c ${arg_SOURCES})
     rehome_link(${target} USES ${arg_USES} PACKAGES ${arg_PACKAGES})
     if(REHOME_FUZZ)
         target_link_options(${target} PRIVATE -fsanitize=fuzzer)
@@ -295,6 +333,7 @@ function(rehome_fuzz name)
     add_test(NAME fuzz__${name} COMMAND ${target} ${corpus} --seeds ${arg_SEEDS}
              WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
     set_tests_properties(fuzz__${name} PROPERTIES TIMEOUT 120 LABELS fuzz)
+    add_dependencies(quick-tests ${target})
 endfunction()
 
 # Install everything that is not a program. The manual pages are generated from --help at install time.

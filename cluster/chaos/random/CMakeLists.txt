@@ -14,10 +14,10 @@ rehome_library(random
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
 
 # These play whole clusters in virtual time.
-rehome_test(sim_seeds USES random TIMEOUT 1200)
-rehome_test(damage USES damage TIMEOUT 1200)
-rehome_test(one_fault USES damage TIMEOUT 1200)
-rehome_test(pieces USES damage TIMEOUT 1200)
+rehome_test(sim_seeds USES random SLOW nothing_fails a_seed_and every_kind)
+rehome_test(damage USES damage SLOWEST the_judges SLOW .)
+rehome_test(one_fault USES damage SLOW .)
+rehome_test(pieces USES damage SLOWEST also SLOW .)
 if(REHOME_PLANTS)
-    rehome_test(plants USES random TIMEOUT 1200)
+    rehome_test(plants USES random SLOW .)
 endif()

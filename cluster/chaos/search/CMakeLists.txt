@@ -10,4 +10,4 @@ rehome_library(search
 # A program finds the supplied topologies only from two folders below the build (bundled_files.c).
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
 
-rehome_test(search USES search TIMEOUT 1200)
+rehome_test(search USES search TIMEOUT 120 SLOW the_file the_steps trials_have)
