@@ -46,7 +46,7 @@ rehome_library(command
         status_json.c
         topology_import.c
         verdict_output.c
-    USES bench random search classroom impact query softphone sweep ged188)
+    USES bench random search classroom impact query softphone sweep export ged188)
 
 rehome_program(rehome SOURCES main.c USES command)
 

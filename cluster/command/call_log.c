@@ -1,6 +1,6 @@
 #include "cluster/command/call_log.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/spreadsheet.h"
 #include "cluster/terminal/tick.h"

@@ -1,7 +1,7 @@
 #include "cluster/command/call_records.h"
 
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/text.h"

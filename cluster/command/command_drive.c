@@ -3,7 +3,7 @@
 #include "cluster/command/command.h"
 #include "cluster/command/phone_account.h"
 #include "cluster/command/registry_read.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/state/stored_logs.h"

@@ -1,10 +1,10 @@
 /* explain, logs: commands that need no process. */
 #include "cluster/command/command.h"
 #include "cluster/command/explain.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/trimmed.h"
+#include "cluster/judge/store/trimmed.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/lab/query/following.h"
 #include "cluster/terminal/output.h"
 #include "cluster/terminal/table.h"

@@ -7,7 +7,7 @@
 #include "cluster/lab/breaking/lapses.h"
 #include "cluster/lab/breaking/leftovers.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"

@@ -2,7 +2,7 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/command/command.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/context.h"
+#include "cluster/lab/host/workdir/context.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/site/assumption_notes.h"
 #include "cluster/site/topology_notes.h"

@@ -5,7 +5,7 @@
 #include "cluster/lab/breaking/admission.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/synonym.h"
 #include "cluster/terminal/table.h"

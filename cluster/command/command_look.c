@@ -2,7 +2,7 @@
 #include "cluster/command/call_log.h"
 #include "cluster/command/command.h"
 #include "cluster/command/registry_read.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/query/event_text.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/table.h"

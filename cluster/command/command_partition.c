@@ -4,7 +4,7 @@
 #include "cluster/command/fault_progress.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/cut_parts.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 
 #include <stdlib.h>
 

@@ -5,7 +5,7 @@
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/former_members.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/raft_log.h"

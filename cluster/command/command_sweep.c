@@ -1,7 +1,7 @@
 /* The subcommand `sweep`: an experiment over many seeds, with a table, a CSV file and charts. */
 #include "cluster/command/command.h"
 #include "cluster/command/verdict_output.h"
-#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/files/out_file.h"
 #include "cluster/study/sweep/sweep_data.h"
 #include "cluster/study/sweep/sweep_doubts.h"
 #include "cluster/study/sweep/sweep_page.h"

@@ -2,9 +2,9 @@
  * ledger that judges them; with --call, the story of one call. */
 #include "cluster/command/call_records.h"
 #include "cluster/command/command.h"
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "cluster/lab/breaking/faults.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/lab/query/story.h"
 #include "cluster/terminal/spreadsheet.h"

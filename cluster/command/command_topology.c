@@ -1,8 +1,8 @@
 /* topology: create or import a topology file, validate one, or make the keys for its processes. */
 #include "cluster/command/command.h"
 #include "cluster/command/topology_import.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/site/topology_new.h"
 #include "cluster/site/topology_notes.h"

@@ -1,7 +1,7 @@
 /* watch: the terminal view of a running cluster or of a recorded run. */
 #include "cluster/command/command.h"
 #include "cluster/lab/breaking/break.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/lab/query/browse.h"
 #include "cluster/lab/query/following.h"
 #include "cluster/lab/query/recorded_run.h"

@@ -1,6 +1,6 @@
 #include "cluster/command/condition.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/terminal/outcome.h"
 #include "node/base/minmax.h"

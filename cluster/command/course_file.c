@@ -3,9 +3,9 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/judge_print.h"
 #include "cluster/command/run_replay.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/out_file.h"
-#include "cluster/lab/host/run_folder.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/study/classroom/course.h"
 #include "cluster/web/live/replay_file.h"
 

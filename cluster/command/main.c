@@ -1,6 +1,6 @@
 #include "cluster/command/command.h"
 #include "cluster/command/explain.h"
-#include "cluster/lab/host/context.h"
+#include "cluster/lab/host/workdir/context.h"
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"

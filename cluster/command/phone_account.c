@@ -1,6 +1,6 @@
 #include "cluster/command/phone_account.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/softphone/baresip.h"
 #include "cluster/terminal/table.h"
 

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_COMMAND_PHONE_ACCOUNT_H
 #define CLUSTER_COMMAND_PHONE_ACCOUNT_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/terminal/options.h"
 
 struct phone_account_options {

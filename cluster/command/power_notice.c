@@ -1,8 +1,8 @@
 #include "cluster/command/power_notice.h"
 
-#include "cluster/lab/host/address.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/knock.h"
+#include "cluster/lab/host/address/address.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/machine/knock.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 

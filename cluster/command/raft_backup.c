@@ -1,9 +1,9 @@
 #include "cluster/command/raft_backup.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/state_copy.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/lab/lifecycle/rebuild.h"
+#include "cluster/lab/state/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "node/base/design.h"

@@ -1,9 +1,9 @@
 #include "cluster/command/raft_rescue.h"
 
 #include "cluster/command/raft_backup.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/disk/disk_loss.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "cluster/lab/lifecycle/rebuild.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/question.h"

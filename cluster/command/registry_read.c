@@ -1,6 +1,6 @@
 #include "cluster/command/registry_read.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/text.h"
 #include "node/base/plural.h"

@@ -2,9 +2,9 @@
 
 #include "cluster/command/call_records.h"
 #include "cluster/command/explain.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/run_programs.h"
-#include "cluster/lab/host/out_file.h"
+#include "cluster/judge/store/run_programs.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/web/live/raft_traffic.h"
 #include "cluster/web/live/replay_file.h"

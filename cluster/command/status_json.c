@@ -1,10 +1,10 @@
 #include "cluster/command/status_json.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/breaking/unexpected_exits.h"
-#include "cluster/lab/host/disk_budget.h"
-#include "cluster/lab/host/proc_remote.h"
-#include "cluster/lab/host/sip_address.h"
+#include "cluster/lab/host/address/sip_address.h"
+#include "cluster/lab/host/process/proc_remote.h"
+#include "cluster/lab/host/workdir/disk_budget.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/raft_show.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/command/topology_import.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/site/assumption_notes.h"
 #include "cluster/site/export_link.h"
 #include "cluster/site/export_tables.h"

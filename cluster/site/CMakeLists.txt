@@ -33,7 +33,7 @@ rehome_library(site
         topology_notes.c
         topology_text.c
         yaml_edit.c
-    USES terminal runtime config recording
+    USES terminal runtime config text
     PACKAGES archive z)
 
 rehome_test(assumption_notes USES site)

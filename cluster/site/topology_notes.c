@@ -1,6 +1,6 @@
 #include "cluster/site/topology_notes.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/design.h"
 #include "node/base/ingress.h"
 #include "node/base/members.h"

@@ -103,6 +103,6 @@ rehome_test(store USES runtime TIMEOUT 60)
 rehome_test(wires USES runtime PACKAGES uv TIMEOUT 60)
 
 # These read back the events that the runtime writes.
-rehome_test(driver USES runtime recording PACKAGES uv zmq TIMEOUT 60)
+rehome_test(driver USES runtime store PACKAGES uv zmq TIMEOUT 60)
 rehome_bench(driver USES runtime PACKAGES uv zmq)
-rehome_test(spine USES runtime recording)
+rehome_test(spine USES runtime store)

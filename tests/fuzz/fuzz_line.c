@@ -1,5 +1,5 @@
 /* Fuzzes the parsers that the judges use: event lines, call log lines and timestamps. */
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "node/base/memory.h"
 #include "node/base/stamp.h"
 #include "tests/fuzz/hostile.h"

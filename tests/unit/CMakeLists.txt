@@ -5,7 +5,7 @@ rehome_link(unit_main PACKAGES cmocka)
 
 rehome_fixture(export_text SOURCES support/export_text.c USES site)
 rehome_fixture(fake_world SOURCES support/fake_world.c USES proto)
-rehome_fixture(good_files SOURCES support/good_files.c USES good_run recording)
+rehome_fixture(good_files SOURCES support/good_files.c USES good_run store)
 rehome_fixture(good_report SOURCES support/good_report.c USES good_files page)
 rehome_fixture(good_run SOURCES support/good_run.c USES check PACKAGES cmocka)
 rehome_fixture(manual SOURCES support/manual.c USES base PACKAGES cmocka)

@@ -2,9 +2,9 @@
 
 #include "cluster/chaos/runner/scenario_run.h"
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/out_file.h"
-#include "cluster/lab/host/run_folder.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/terminal/tick.h"
 

@@ -9,7 +9,7 @@
 #ifndef CLUSTER_CHAOS_RANDOM_CAMPAIGN_H
 #define CLUSTER_CHAOS_RANDOM_CAMPAIGN_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <jansson.h>
 

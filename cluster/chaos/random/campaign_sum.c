@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/judge_print.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/wrap.h"

@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"

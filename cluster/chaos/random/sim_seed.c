@@ -5,7 +5,7 @@
 #include "cluster/chaos/runner/policies.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_site.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 

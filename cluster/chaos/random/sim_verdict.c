@@ -1,7 +1,7 @@
 #include "cluster/chaos/random/sim_verdict.h"
 
 #include "cluster/chaos/runner/policies.h"
-#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/judgement/recording.h"
 #include "node/base/plural.h"
 
 #include <inttypes.h>

@@ -1,11 +1,11 @@
 #include "cluster/chaos/runner/companions.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/recording.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/context.h"
-#include "cluster/lab/host/out_file.h"
-#include "cluster/lab/host/owner.h"
+#include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/workdir/context.h"
+#include "cluster/lab/host/workdir/owner.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"
 

@@ -5,8 +5,8 @@
 #ifndef CLUSTER_CHAOS_RUNNER_COMPANIONS_H
 #define CLUSTER_CHAOS_RUNNER_COMPANIONS_H
 
-#include "cluster/lab/host/user_program.h"
 #include "cluster/lab/operator/operator.h"
+#include "cluster/lab/program/user_program.h"
 #include "cluster/terminal/options.h"
 
 #define COMPANIONS_FLEET    "client" /* they share the network of this fleet, else of the first */

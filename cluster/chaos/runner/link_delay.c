@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/degrade.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"

@@ -1,7 +1,7 @@
 #include "cluster/chaos/runner/policies.h"
 
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/files/out_file.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/web/page/comparison.h"

@@ -1,7 +1,7 @@
 #include "cluster/chaos/runner/scenario_lesson.h"
 
 #include "cluster/chaos/scenario/scenario_steps.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/minmax.h"
 

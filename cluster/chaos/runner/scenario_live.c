@@ -1,8 +1,8 @@
 #include "cluster/chaos/runner/scenario_live.h"
 
 #include "cluster/lab/breaking/former_members.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/machine/machines.h"
 #include "cluster/lab/operator/membership.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"

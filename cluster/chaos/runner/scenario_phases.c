@@ -10,7 +10,7 @@
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 

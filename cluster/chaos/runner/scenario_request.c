@@ -2,8 +2,8 @@
 
 #include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/process/slowdown.h"
 
 #include <stdio.h>
 #include <string.h>

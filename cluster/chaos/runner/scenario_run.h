@@ -5,7 +5,7 @@
 
 #include "cluster/chaos/runner/companions.h"
 #include "cluster/chaos/scenario/scenario.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 
 #include <jansson.h>
 

@@ -8,7 +8,7 @@
 #include "cluster/chaos/runner/scenario_timed.h"
 #include "cluster/chaos/runner/scenario_traffic.h"
 #include "cluster/chaos/runner/scenario_write.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/lab/operator/call_traffic.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"

@@ -2,8 +2,8 @@
 
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/run_folder.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/terminal/tick.h"
 
 #include <inttypes.h>

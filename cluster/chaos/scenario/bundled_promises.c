@@ -1,7 +1,7 @@
 #include "cluster/chaos/scenario/bundled_promises.h"
 
 #include "cluster/chaos/scenario/scenario_file.h"
-#include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/files/bundled_files.h"
 
 #include <stdio.h>
 #include <string.h>

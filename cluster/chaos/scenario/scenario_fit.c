@@ -5,7 +5,7 @@
 #include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/bundled_files.h"
+#include "cluster/lab/files/bundled_files.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/ingress.h"

@@ -8,10 +8,10 @@ rehome_library(verdict
         sim_run.c
         trim.c
         trim_reader.c
-    USES scenario site)
+    USES scenario site program)
 
 # A program finds the supplied topologies only from two folders below the build (bundled_files.c).
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
 
 rehome_test(process_logs USES verdict)
-rehome_test(trim USES damage TIMEOUT 1200)
+rehome_test(trim USES damage export TIMEOUT 1200)

@@ -1,10 +1,10 @@
 /* judge: turns a cluster's folder or a recorded run into a verdict and a report
- * (cluster/judge/recording). */
+ * (cluster/judge/judgement). */
 #ifndef CLUSTER_CHAOS_VERDICT_JUDGE_H
 #define CLUSTER_CHAOS_VERDICT_JUDGE_H
 
-#include "cluster/judge/recording/judged.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/judgement/judged.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <jansson.h>
 

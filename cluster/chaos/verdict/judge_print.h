@@ -1,4 +1,5 @@
-/* judge_print: prints the ending of a run (cluster/judge/recording/ending.h) from its verdict. */
+/* judge_print: prints the ending of a run from its verdict
+ * (cluster/judge/judgement/words/ending.h). */
 #ifndef CLUSTER_CHAOS_VERDICT_JUDGE_PRINT_H
 #define CLUSTER_CHAOS_VERDICT_JUDGE_PRINT_H
 

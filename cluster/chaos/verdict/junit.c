@@ -1,9 +1,9 @@
 #include "cluster/chaos/verdict/junit.h"
 
 #include "cluster/chaos/verdict/judge_print.h"
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/out_file.h"
-#include "cluster/lab/host/user_output.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/program/user_output.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/web/page/page.h"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_CHAOS_VERDICT_OVERVIEW_H
 #define CLUSTER_CHAOS_VERDICT_OVERVIEW_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <stdint.h>
 

@@ -1,10 +1,10 @@
 #include "cluster/chaos/verdict/process_logs.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/recording.h"
-#include "cluster/judge/recording/trimmed.h"
-#include "cluster/lab/host/out_file.h"
-#include "cluster/lab/host/proc.h"
+#include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/store/trimmed.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/host/process/proc.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/log.h"
 

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CHAOS_VERDICT_PROCESS_LOGS_H
 #define CLUSTER_CHAOS_VERDICT_PROCESS_LOGS_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <jansson.h>
 #include <stdio.h>

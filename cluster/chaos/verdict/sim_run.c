@@ -1,8 +1,8 @@
 #include "cluster/chaos/verdict/sim_run.h"
 
-#include "cluster/judge/recording/runfile.h"
-#include "cluster/judge/recording/save.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/store/runfile.h"
+#include "cluster/judge/store/save.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/sim/sim_clock.h"
 #include "cluster/site/topology_text.h"
 #include "cluster/terminal/outcome.h"

@@ -4,7 +4,7 @@
 #define CLUSTER_CHAOS_VERDICT_SIM_RUN_H
 
 #include "cluster/judge/check/history/history.h"
-#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/store/runfile.h"
 
 /* Create `folder` and save the run there. Prints any error and returns its exit code. */
 MUST_CHECK int sim_run_keep(const char *folder, const struct history *history,

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CHAOS_VERDICT_TRIM_H
 #define CLUSTER_CHAOS_VERDICT_TRIM_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 /* Trim the oldest piece of a cluster that has reached BUDGET_TRIM; another is left alone. Prints
  * what it did, or any error. OUTCOME_TIMEOUT: more can go only later. */

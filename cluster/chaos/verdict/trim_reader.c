@@ -1,6 +1,6 @@
 #include "cluster/chaos/verdict/trim_reader.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "cluster/terminal/memory_text.h"
 
 #include <errno.h>

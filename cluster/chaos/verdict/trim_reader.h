@@ -3,7 +3,7 @@
 #ifndef CLUSTER_CHAOS_VERDICT_TRIM_READER_H
 #define CLUSTER_CHAOS_VERDICT_TRIM_READER_H
 
-#include "cluster/lab/host/disk_budget.h"
+#include "cluster/lab/host/workdir/disk_budget.h"
 
 struct trim_reader;
 

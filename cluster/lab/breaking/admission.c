@@ -1,9 +1,9 @@
 #include "cluster/lab/breaking/admission.h"
 
 #include "cluster/lab/breaking/faults.h"
-#include "cluster/lab/host/cluster_lock.h"
-#include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/disk/disk_loss.h"
+#include "cluster/lab/host/process/slowdown.h"
+#include "cluster/lab/host/workdir/cluster_lock.h"
 #include "cluster/lab/operator/status_poll.h"
 #include "cluster/lab/state/stored_logs.h"
 #include "node/base/design.h"

@@ -9,8 +9,8 @@
 #ifndef CLUSTER_LAB_BREAKING_ADMISSION_H
 #define CLUSTER_LAB_BREAKING_ADMISSION_H
 
-#include "cluster/judge/recording/cluster_status.h"
-#include "cluster/lab/host/disk_plan.h"
+#include "cluster/judge/status/cluster_status.h"
+#include "cluster/lab/host/disk/disk_plan.h"
 
 /* For all processes of a stopped cluster. The caller holds its lock (cluster_lock.h). */
 MUST_CHECK int admission_of_all(const struct cluster *c, const struct disk_plan *plan);

@@ -1,8 +1,8 @@
 /* The part of break.h that breaks nothing: which faults are possible, and how each is described. */
 #include "cluster/lab/breaking/break.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/privileges.h"
-#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/backend/privileges.h"
+#include "cluster/lab/host/backend/script.h"
 #include "node/base/ingress.h"
 
 #include <stdio.h>

@@ -1,8 +1,8 @@
 #include "cluster/lab/breaking/degrade.h"
 
 #include "cluster/lab/breaking/reconcile.h"
-#include "cluster/lab/host/cluster_lock.h"
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/host/workdir/cluster_lock.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "node/base/design.h"
 
 #include <string.h>

@@ -9,7 +9,7 @@
 #define CLUSTER_LAB_BREAKING_DEGRADE_H
 
 #include "cluster/lab/breaking/faults.h"
-#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/backend/script.h"
 
 #define DEGRADE_DELAY_ID 0 /* no listed fault has this number */
 

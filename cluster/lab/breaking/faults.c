@@ -1,6 +1,6 @@
 #include "cluster/lab/breaking/faults.h"
 
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/tick.h"

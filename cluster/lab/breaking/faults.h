@@ -8,7 +8,7 @@
 
 #include "cluster/lab/fault/cut.h"
 #include "cluster/lab/fault/fault_params.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "node/base/fault_event.h"
 
 #include <jansson.h>

@@ -1,6 +1,6 @@
 #include "cluster/lab/breaking/former_members.h"
 
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "cluster/lab/operator/membership.h"
 #include "node/base/proc_set.h"
 

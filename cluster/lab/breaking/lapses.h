@@ -6,7 +6,7 @@
 #ifndef CLUSTER_LAB_BREAKING_LAPSES_H
 #define CLUSTER_LAB_BREAKING_LAPSES_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "node/base/design.h"
 
 #include <jansson.h>

@@ -2,8 +2,8 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/former_members.h"
-#include "cluster/lab/host/retry_note.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/process/slowdown.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "cluster/lab/operator/call_traffic.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_BREAKING_NARRATE_H
 #define CLUSTER_LAB_BREAKING_NARRATE_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 struct narrate;
 

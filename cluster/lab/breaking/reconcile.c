@@ -2,9 +2,9 @@
 
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/lapses.h"
-#include "cluster/lab/host/machines.h"
-#include "cluster/lab/host/script.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/backend/script.h"
+#include "cluster/lab/host/machine/machines.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"

@@ -1,8 +1,8 @@
 #include "cluster/lab/breaking/unexpected_exits.h"
 
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/backend/script.h"
+#include "cluster/lab/host/process/proc.h"
 #include "node/base/minmax.h"
 #include "node/runtime/spine.h"
 

@@ -1,53 +1,46 @@
+# The subfolders are one library, because they call each other (docs/development/architecture.md).
 rehome_library(host
     SOURCES
-        address.c
-        backend.c
-        backend_local.c
-        backend_netns.c
-        backend_ssh.c
-        build_id.c
-        clocks.c
-        cluster_lock.c
-        bundled_files.c
-        context.c
-        controller_wait.c
-        deploy.c
-        descendants.c
-        disk_budget.c
-        disk_case.c
-        disk_look.c
-        disk_loss.c
-        disk_plan.c
-        disk_witness.c
-        clock_drift.c
-        fetch.c
-        fetchers.c
-        firewall.c
-        knock.c
-        loopback.c
-        machines.c
-        out_file.c
-        old_peer.c
-        owner.c
-        page_server.c
-        privileges.c
-        proc.c
-        proc_folder.c
-        proc_local.c
-        proc_remote.c
-        rootless.c
-        run_folder.c
-        script.c
-        sip_address.c
-        slowdown.c
-        ssh_path.c
-        start_mark.c
-        state_copy.c
-        retry_note.c
-        user_output.c
-        user_program.c
-        workdir.c
-    USES terminal runtime_raft runtime config check recording live fault shell)
+        address/address.c
+        address/loopback.c
+        address/sip_address.c
+        backend/backend.c
+        backend/backend_local.c
+        backend/backend_netns.c
+        backend/backend_ssh.c
+        backend/privileges.c
+        backend/rootless.c
+        backend/script.c
+        disk/controller_wait.c
+        disk/disk_case.c
+        disk/disk_look.c
+        disk/disk_loss.c
+        disk/disk_plan.c
+        disk/disk_witness.c
+        disk/start_mark.c
+        machine/clock_drift.c
+        machine/clocks.c
+        machine/deploy.c
+        machine/fetch.c
+        machine/firewall.c
+        machine/knock.c
+        machine/machines.c
+        machine/ssh_path.c
+        process/build_id.c
+        process/old_peer.c
+        process/proc.c
+        process/proc_folder.c
+        process/proc_local.c
+        process/proc_remote.c
+        process/slowdown.c
+        workdir/cluster_lock.c
+        workdir/context.c
+        workdir/disk_budget.c
+        workdir/owner.c
+        workdir/retry_note.c
+        workdir/run_folder.c
+        workdir/workdir.c
+    USES terminal runtime_raft runtime config check text status store reader pieces live fault shell files)
 
 rehome_test(backend_ssh USES host)
 rehome_test(loopback USES host)
@@ -61,5 +54,4 @@ rehome_test(disk_case USES host)
 rehome_test(disk_witness USES host)
 rehome_test(proc USES host)
 rehome_test(ssh_path USES host)
-rehome_test(user_output USES host)
-set_source_files_properties(workdir.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")
+set_source_files_properties(workdir/workdir.c PROPERTIES COMPILE_DEFINITIONS REHOME_VERSION="${PROJECT_VERSION}")

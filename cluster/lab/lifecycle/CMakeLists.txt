@@ -6,4 +6,4 @@ rehome_library(lifecycle
         rebuild.c
         startup.c
         stop_time.c
-    USES breaking state)
+    USES breaking state serving)

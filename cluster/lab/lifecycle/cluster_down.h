@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_CLUSTER_DOWN_H
 #define CLUSTER_LAB_LIFECYCLE_CLUSTER_DOWN_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 /* Stop every process gracefully, and kill any that remains. Clears the faults. Fails if one
  * still runs on a machine that ssh does not reach; the cluster then counts as up. */

@@ -2,9 +2,9 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_CLUSTER_RUN_H
 #define CLUSTER_LAB_LIFECYCLE_CLUSTER_RUN_H
 
-#include "cluster/lab/host/address.h"
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/context.h"
+#include "cluster/lab/host/address/address.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/workdir/context.h"
 #include "cluster/lab/lifecycle/cluster_down.h"
 #include "cluster/lab/operator/status_poll.h"
 #include "node/config/topology_file.h"

@@ -1,7 +1,7 @@
 #include "cluster/lab/lifecycle/evict.h"
 
 #include "cluster/lab/breaking/reconcile.h"
-#include "cluster/lab/host/deploy.h"
+#include "cluster/lab/host/machine/deploy.h"
 #include "node/base/proc_set.h"
 
 #include <signal.h>

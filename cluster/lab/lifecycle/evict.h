@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_EVICT_H
 #define CLUSTER_LAB_LIFECYCLE_EVICT_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 /* Kill its processes, undo their faults, and move their state aside. Prints any error. */
 MUST_CHECK int evict_others(const struct cluster *c);

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_STARTUP_H
 #define CLUSTER_LAB_LIFECYCLE_STARTUP_H
 
-#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/judge/status/cluster_status.h"
 
 struct startup {
     int64_t began_us; /* monotonic: what the times count from */

@@ -1,8 +1,8 @@
 #include "cluster/lab/lifecycle/stop_time.h"
 
 #include "cluster/lab/breaking/fault_log.h"
-#include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/host/process/proc.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "node/base/design.h"
 
 #include <inttypes.h>

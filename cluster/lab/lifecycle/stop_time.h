@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_LIFECYCLE_STOP_TIME_H
 #define CLUSTER_LAB_LIFECYCLE_STOP_TIME_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 /* That of an earlier `down` that gave no verdict; 0 if there is none, or if the cluster was used
  * since. */

@@ -3,7 +3,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/node/main)
 
 rehome_program(rehome-recorder DESTINATION ${REHOME_DAEMON_DIR}
     SOURCES recorder.c
-    USES main_common base proto runtime config process_recorder recording live
+    USES main_common base proto runtime config process_recorder store live
     PACKAGES uv)
 
 rehome_program(rehome-userns DESTINATION ${REHOME_DAEMON_DIR} SOURCES userns.c USES base runtime)

@@ -5,7 +5,7 @@
  * page if its standard input is a listening socket, and keeps the cluster within its disk
  * budget. */
 #include "node/process/recorder.h"
-#include "cluster/judge/recording/trimmed.h"
+#include "cluster/judge/store/trimmed.h"
 #include "cluster/web/live/budget_watch.h"
 #include "cluster/web/live/live.h"
 #include "node/main/main_common.h"

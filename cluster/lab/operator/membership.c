@@ -1,9 +1,9 @@
 #include "cluster/lab/operator/membership.h"
 
-#include "cluster/lab/host/disk_plan.h"
-#include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/script.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/backend/script.h"
+#include "cluster/lab/host/disk/disk_plan.h"
+#include "cluster/lab/host/process/proc.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/doubt.h"
 #include "node/base/raft_timers.h"

@@ -1,8 +1,8 @@
 #include "cluster/lab/operator/operator.h"
 
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/proc.h"
-#include "cluster/lab/host/slowdown.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/process/proc.h"
+#include "cluster/lab/host/process/slowdown.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/doubt.h"

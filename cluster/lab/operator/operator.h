@@ -5,7 +5,7 @@
 #ifndef CLUSTER_LAB_OPERATOR_OPERATOR_H
 #define CLUSTER_LAB_OPERATOR_OPERATOR_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "proto/msg.h"
 
 struct operator_client;

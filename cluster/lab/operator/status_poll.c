@@ -1,6 +1,6 @@
 #include "cluster/lab/operator/status_poll.h"
 
-#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/process/proc.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/config.h"

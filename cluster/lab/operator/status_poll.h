@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_OPERATOR_STATUS_POLL_H
 #define CLUSTER_LAB_OPERATOR_STATUS_POLL_H
 
-#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/judge/status/cluster_status.h"
 #include "cluster/lab/operator/operator.h"
 
 /* A process that does not answer within the time is down, hung or starting. */

@@ -1,8 +1,8 @@
 #include "cluster/lab/operator/tail.h"
 
-#include "cluster/judge/recording/line.h"
-#include "cluster/judge/recording/trimmed.h"
-#include "cluster/lab/host/backend.h"
+#include "cluster/judge/store/line.h"
+#include "cluster/judge/store/trimmed.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/loop.h"

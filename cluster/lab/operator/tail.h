@@ -3,8 +3,8 @@
 #ifndef CLUSTER_LAB_OPERATOR_TAIL_H
 #define CLUSTER_LAB_OPERATOR_TAIL_H
 
-#include "cluster/judge/recording/event_choice.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/reader/event_choice.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "node/base/event.h"
 
 struct tail;

@@ -1,10 +1,10 @@
 #include "cluster/lab/query/cluster_view.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/target.h"
-#include "cluster/lab/host/context.h"
-#include "cluster/lab/host/proc_remote.h"
+#include "cluster/lab/host/process/proc_remote.h"
+#include "cluster/lab/host/workdir/context.h"
 #include "cluster/lab/query/recorded_run.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"

@@ -6,9 +6,9 @@
 #ifndef CLUSTER_LAB_QUERY_CLUSTER_VIEW_H
 #define CLUSTER_LAB_QUERY_CLUSTER_VIEW_H
 
-#include "cluster/judge/recording/event_choice.h"
+#include "cluster/judge/reader/event_choice.h"
 #include "cluster/lab/breaking/faults.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/lab/operator/operator.h"
 #include "cluster/lab/operator/status_poll.h"
 #include "cluster/lab/operator/tail.h"

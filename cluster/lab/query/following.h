@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_QUERY_FOLLOWING_H
 #define CLUSTER_LAB_QUERY_FOLLOWING_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 struct following {
     const struct cluster *cluster;

@@ -1,6 +1,6 @@
 #include "cluster/lab/query/raft_log.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/recorded_log.h"
 #include "cluster/terminal/memory_text.h"

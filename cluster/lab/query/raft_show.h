@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_QUERY_RAFT_SHOW_H
 #define CLUSTER_LAB_QUERY_RAFT_SHOW_H
 
-#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/judge/status/cluster_status.h"
 
 #include <jansson.h>
 

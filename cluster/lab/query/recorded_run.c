@@ -1,9 +1,9 @@
 #include "cluster/lab/query/recorded_run.h"
 
 #include "cluster/judge/check/history/outages.h"
-#include "cluster/judge/recording/judged.h"
-#include "cluster/judge/recording/piece_plan.h"
-#include "cluster/judge/recording/run_figures.h"
+#include "cluster/judge/judgement/judged.h"
+#include "cluster/judge/judgement/run_figures.h"
+#include "cluster/judge/pieces/piece_plan.h"
 #include "cluster/lab/query/label.h"
 #include "cluster/lab/query/run_time.h"
 #include "cluster/terminal/memory_text.h"

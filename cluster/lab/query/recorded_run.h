@@ -3,10 +3,10 @@
 #ifndef CLUSTER_LAB_QUERY_RECORDED_RUN_H
 #define CLUSTER_LAB_QUERY_RECORDED_RUN_H
 
-#include "cluster/judge/recording/replay/replay.h"
-#include "cluster/judge/recording/run_figures.h"
-#include "cluster/judge/recording/run_outline.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/judgement/run_figures.h"
+#include "cluster/judge/pieces/run_outline.h"
+#include "cluster/judge/status/replay.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 struct recorded_run {
     char path[WORKDIR_PATH_MAX]; /* of the run file */

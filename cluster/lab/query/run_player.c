@@ -1,6 +1,6 @@
 #include "cluster/lab/query/run_player.h"
 
-#include "cluster/judge/recording/replay/replay_legs.h"
+#include "cluster/judge/status/replay_legs.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -5,8 +5,8 @@
 #ifndef CLUSTER_LAB_QUERY_RUN_PLAYER_H
 #define CLUSTER_LAB_QUERY_RUN_PLAYER_H
 
-#include "cluster/judge/recording/replay/replay.h"
-#include "cluster/judge/recording/run_outline.h"
+#include "cluster/judge/pieces/run_outline.h"
+#include "cluster/judge/status/replay.h"
 #include "cluster/web/live/dashboard.h"
 
 struct run_player;

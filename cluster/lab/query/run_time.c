@@ -1,6 +1,6 @@
 #include "cluster/lab/query/run_time.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "node/base/nearest.h"
 
 #include <ctype.h>

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_LAB_QUERY_WATCH_SCREEN_H
 #define CLUSTER_LAB_QUERY_WATCH_SCREEN_H
 
-#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/judge/status/cluster_status.h"
 #include "cluster/lab/breaking/faults.h"
 #include "cluster/terminal/frame.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/lab/softphone/baresip.h"
 
-#include "cluster/lab/host/owner.h"
+#include "cluster/lab/host/workdir/owner.h"
 #include "cluster/terminal/memory_text.h"
 #include "node/runtime/os/whole_file.h"
 

@@ -1,7 +1,7 @@
 #include "cluster/lab/softphone/sip_account.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/sip_address.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/address/sip_address.h"
 #include "node/base/minmax.h"
 #include "node/edge/sip/sip_registrar.h"
 #include "node/runtime/sip_secrets.h"

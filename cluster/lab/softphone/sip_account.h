@@ -6,7 +6,7 @@
 #ifndef CLUSTER_LAB_SOFTPHONE_SIP_ACCOUNT_H
 #define CLUSTER_LAB_SOFTPHONE_SIP_ACCOUNT_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <jansson.h>
 #include <stdio.h>

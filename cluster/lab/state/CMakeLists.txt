@@ -1,6 +1,7 @@
 rehome_library(state
     SOURCES
         backup.c
+        state_copy.c
         stored_state.c
         stored_backup.c
         stored_changes.c

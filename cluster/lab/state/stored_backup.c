@@ -1,7 +1,7 @@
 #include "cluster/lab/state/stored_backup.h"
 
-#include "cluster/lab/host/disk_look.h"
-#include "cluster/lab/host/out_file.h"
+#include "cluster/lab/files/out_file.h"
+#include "cluster/lab/host/disk/disk_look.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/plural.h"

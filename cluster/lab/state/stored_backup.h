@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_STATE_STORED_BACKUP_H
 #define CLUSTER_LAB_STATE_STORED_BACKUP_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/lab/state/backup.h"
 #include "node/runtime/raft/raft_image.h"
 

@@ -1,9 +1,9 @@
 #include "cluster/lab/state/stored_commit.h"
 
-#include "cluster/lab/host/deploy.h"
-#include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/disk_witness.h"
-#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/disk/disk_loss.h"
+#include "cluster/lab/host/disk/disk_witness.h"
+#include "cluster/lab/host/machine/deploy.h"
+#include "cluster/lab/host/machine/machines.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/proc_set.h"

@@ -1,6 +1,6 @@
 #include "cluster/lab/state/stored_copy.h"
 
-#include "cluster/lab/host/disk_loss.h"
+#include "cluster/lab/host/disk/disk_loss.h"
 #include "cluster/lab/state/stored_logs.h"
 #include "node/base/proc_set.h"
 #include "node/base/roster.h"

@@ -5,7 +5,7 @@
 #ifndef CLUSTER_LAB_STATE_STORED_COPY_H
 #define CLUSTER_LAB_STATE_STORED_COPY_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 /* Call for a kept cluster whose folders were put back together, before anything in it changes. If
  * the carried state is later, set that aside. Refuse, and change nothing, if the copy's logs need

@@ -3,7 +3,7 @@
 #ifndef CLUSTER_LAB_STATE_STORED_EDIT_H
 #define CLUSTER_LAB_STATE_STORED_EDIT_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 
 #include <jansson.h>
 

@@ -1,7 +1,7 @@
 #include "cluster/lab/state/stored_logs.h"
 
-#include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/state_copy.h"
+#include "cluster/lab/host/disk/disk_loss.h"
+#include "cluster/lab/state/state_copy.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/design.h"

@@ -3,8 +3,8 @@
 #ifndef CLUSTER_LAB_STATE_STORED_LOGS_H
 #define CLUSTER_LAB_STATE_STORED_LOGS_H
 
-#include "cluster/judge/recording/cluster_status.h"
-#include "cluster/lab/host/workdir.h"
+#include "cluster/judge/status/cluster_status.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "node/runtime/raft/raft_image.h"
 
 #define STORED_LOGS_WHY_LEN     1024

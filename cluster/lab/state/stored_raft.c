@@ -1,6 +1,6 @@
 #include "cluster/lab/state/stored_raft.h"
 
-#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/machine/machines.h"
 #include "cluster/lab/state/stored_backup.h"
 #include "cluster/lab/state/stored_changes.h"
 #include "cluster/lab/state/stored_logs.h"

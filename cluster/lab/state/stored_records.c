@@ -1,7 +1,7 @@
 #include "cluster/lab/state/stored_records.h"
 
-#include "cluster/lab/host/machines.h"
-#include "cluster/lab/host/state_copy.h"
+#include "cluster/lab/host/machine/machines.h"
+#include "cluster/lab/state/state_copy.h"
 #include "node/base/design.h"
 #include "node/base/plural.h"
 #include "node/base/roster.h"

@@ -1,8 +1,8 @@
 #include "cluster/lab/state/stored_state.h"
 
-#include "cluster/judge/recording/budget.h"
-#include "cluster/lab/host/machines.h"
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/judge/store/budget.h"
+#include "cluster/lab/host/machine/machines.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "cluster/lab/state/stored_changes.h"
 #include "cluster/lab/state/stored_commit.h"
 #include "cluster/lab/state/stored_raft.h"

@@ -1,6 +1,6 @@
 #include "cluster/lab/state/stored_undo.h"
 
-#include "cluster/lab/host/retry_note.h"
+#include "cluster/lab/host/workdir/retry_note.h"
 #include "cluster/lab/state/stored_backup.h"
 #include "cluster/lab/state/stored_changes.h"
 #include "cluster/terminal/memory_text.h"

@@ -1,8 +1,8 @@
 #include "cluster/study/bench/bench.h"
 
-#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/store/runfile.h"
 #include "cluster/lab/breaking/admission.h"
-#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/process/proc.h"
 #include "cluster/lab/operator/tail.h"
 #include "cluster/study/bench/bench_load.h"
 #include "cluster/terminal/text.h"

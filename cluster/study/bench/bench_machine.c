@@ -1,6 +1,6 @@
 #include "cluster/study/bench/bench_machine.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/study/bench/bench_load.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/percentile.h"

@@ -1,7 +1,7 @@
 #include "cluster/study/bench/bench_site.h"
 
-#include "cluster/lab/host/context.h"
-#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/process/proc.h"
+#include "cluster/lab/host/workdir/context.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"

@@ -6,7 +6,7 @@
 #ifndef CLUSTER_STUDY_CLASSROOM_CLASSROOM_H
 #define CLUSTER_STUDY_CLASSROOM_CLASSROOM_H
 
-#include "cluster/lab/host/workdir.h"
+#include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/web/live/simulator.h"
 
 #define CLASSROOM_EVENTS_MAX 2000000 /* all are kept in memory, with about 160 bytes each */

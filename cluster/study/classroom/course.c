@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/runner/policies.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/study/classroom/classroom_script.h"
 #include "node/base/minmax.h"
 

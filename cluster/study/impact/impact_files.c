@@ -1,7 +1,7 @@
 #include "cluster/study/impact/impact_files.h"
 
 #include "cluster/chaos/verdict/judge.h"
-#include "cluster/lab/host/build_id.h"
+#include "cluster/lab/host/process/build_id.h"
 #include "cluster/site/topology_text.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"

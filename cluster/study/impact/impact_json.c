@@ -1,6 +1,6 @@
 #include "cluster/study/impact/impact.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/study/impact/description.h"
 
 #include <stdlib.h>

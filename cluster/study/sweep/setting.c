@@ -1,6 +1,6 @@
 #include "cluster/study/sweep/setting.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/fault.h"
 #include "node/base/number.h"
 

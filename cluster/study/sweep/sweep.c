@@ -1,8 +1,8 @@
 #include "cluster/study/sweep/sweep.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/lab/host/bundled_files.h"
-#include "cluster/lab/host/run_folder.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/files/bundled_files.h"
+#include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/site/yaml_edit.h"
 #include "cluster/study/sweep/sweep_labels.h"
 #include "node/base/memory.h"

@@ -5,7 +5,7 @@
 #ifndef CLUSTER_STUDY_SWEEP_SWEEP_H
 #define CLUSTER_STUDY_SWEEP_SWEEP_H
 
-#include "cluster/lab/host/backend.h"
+#include "cluster/lab/host/backend/backend.h"
 #include "cluster/study/sweep/setting.h"
 #include "cluster/study/sweep/variant.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/study/sweep/sweep_data.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/study/sweep/sweep_sum.h"
 #include "cluster/terminal/spreadsheet.h"
 

@@ -2,7 +2,7 @@
 
 #include "cluster/chaos/scenario/scenario_checks.h"
 #include "cluster/judge/check/check.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/study/sweep/sweep_sum.h"
 

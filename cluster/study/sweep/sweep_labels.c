@@ -1,6 +1,6 @@
 #include "cluster/study/sweep/sweep_labels.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/study/sweep/sweep_doubts.h"
 #include "cluster/terminal/text.h"
 #include "node/base/number.h"

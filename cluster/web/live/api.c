@@ -1,7 +1,7 @@
 #include "cluster/web/live/api.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/live/api_sim.h"
 #include "cluster/web/live/frame_json.h"
 #include "cluster/web/live/metrics.h"

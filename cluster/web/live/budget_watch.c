@@ -1,6 +1,6 @@
 #include "cluster/web/live/budget_watch.h"
 
-#include "cluster/judge/recording/budget.h"
+#include "cluster/judge/store/budget.h"
 #include "node/base/memory.h"
 #include "node/runtime/os/log.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/web/live/http.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/err.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -1,6 +1,6 @@
 #include "cluster/web/live/jobs.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/memory.h"
 
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 #include "cluster/web/live/live.h"
 
-#include "cluster/judge/recording/trimmed.h"
+#include "cluster/judge/store/trimmed.h"
 #include "cluster/web/live/api_sim.h"
 #include "cluster/web/live/budget_watch.h"
 #include "node/base/memory.h"

@@ -1,6 +1,6 @@
 #include "cluster/web/live/playback.h"
 
-#include "cluster/judge/recording/run_tables.h"
+#include "cluster/judge/reader/run_tables.h"
 #include "node/base/event_columns.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

@@ -6,7 +6,7 @@
 #ifndef CLUSTER_WEB_LIVE_PLAYBACK_H
 #define CLUSTER_WEB_LIVE_PLAYBACK_H
 
-#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/store/runfile.h"
 #include "cluster/web/live/dashboard.h"
 #include "cluster/web/live/timeline.h"
 

@@ -1,6 +1,6 @@
 #include "cluster/web/live/raft_message.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/event.h"
 
 #include <stdio.h>

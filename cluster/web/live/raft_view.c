@@ -1,6 +1,6 @@
 #include "cluster/web/live/raft_view.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/base/proc_set.h"

@@ -1,8 +1,8 @@
 #include "cluster/web/live/run_list.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/load.h"
-#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/pieces/load.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/live/access.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"

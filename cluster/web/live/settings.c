@@ -1,6 +1,6 @@
 #include "cluster/web/live/settings.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 
 #include <string.h>
 

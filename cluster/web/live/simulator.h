@@ -5,7 +5,7 @@
 #ifndef CLUSTER_WEB_LIVE_SIMULATOR_H
 #define CLUSTER_WEB_LIVE_SIMULATOR_H
 
-#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/store/runfile.h"
 
 #define SIMULATOR_WHY_LEN 400
 

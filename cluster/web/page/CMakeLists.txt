@@ -51,7 +51,7 @@ rehome_library(page
         ${glossary_source}
         ${lanes_source}
         ${style_source}
-    USES base proto check figures recording
+    USES base proto check figures text store judgement
     PACKAGES jansson)
 target_link_libraries(rehome_page PUBLIC m)
 

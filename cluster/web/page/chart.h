@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_CHART_H
 #define CLUSTER_WEB_PAGE_CHART_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 #include "cluster/web/page/legend.h"
 #include "cluster/web/page/plot.h"
 

@@ -1,8 +1,8 @@
 #include "cluster/web/page/comparison.h"
 
 #include "cluster/judge/figures/fault_words.h"
-#include "cluster/judge/recording/run_settings.h"
-#include "cluster/judge/recording/summary.h"
+#include "cluster/judge/judgement/words/summary.h"
+#include "cluster/judge/store/run_settings.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/page_style.h"
 #include "cluster/web/page/plot.h"

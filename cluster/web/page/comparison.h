@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_COMPARISON_H
 #define CLUSTER_WEB_PAGE_COMPARISON_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 #include <stdio.h>
 

@@ -6,7 +6,7 @@
 #ifndef CLUSTER_WEB_PAGE_LANES_H
 #define CLUSTER_WEB_PAGE_LANES_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 #include <stdio.h>
 

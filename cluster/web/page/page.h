@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_PAGE_H
 #define CLUSTER_WEB_PAGE_PAGE_H
 
-#include "cluster/judge/recording/page_time.h"
+#include "cluster/judge/text/page_time.h"
 
 #include <stdio.h>
 

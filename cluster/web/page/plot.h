@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_PLOT_H
 #define CLUSTER_WEB_PAGE_PLOT_H
 
-#include "cluster/judge/recording/run_figures.h"
+#include "cluster/judge/judgement/run_figures.h"
 
 #include <stdio.h>
 

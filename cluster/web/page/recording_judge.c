@@ -1,6 +1,6 @@
 #include "cluster/web/page/recording_judge.h"
 
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/page/report.h"
 #include "node/base/memory.h"
 

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_RECORDING_JUDGE_H
 #define CLUSTER_WEB_PAGE_RECORDING_JUDGE_H
 
-#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/judgement/recording.h"
 
 #include <jansson.h>
 

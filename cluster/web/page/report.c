@@ -1,6 +1,6 @@
 #include "cluster/web/page/report.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "cluster/web/page/chart.h"
 #include "cluster/web/page/glossary.h"
 #include "cluster/web/page/page.h"

@@ -2,7 +2,7 @@
 #ifndef CLUSTER_WEB_PAGE_REPORT_H
 #define CLUSTER_WEB_PAGE_REPORT_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 /* Written to a file beside `path` and renamed, so that a reader never sees half of it.
  * Errors   ERR_IO */

@@ -1,6 +1,6 @@
 #include "cluster/web/page/report_clients.h"
 
-#include "cluster/judge/recording/clients_json.h"
+#include "cluster/judge/judgement/clients_json.h"
 #include "cluster/web/page/page.h"
 
 #define ROWS_MAX 500

@@ -1,7 +1,7 @@
 #include "cluster/web/page/report_ending.h"
 
-#include "cluster/judge/recording/ending.h"
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/judgement/words/ending.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/page/page.h"
 
 /* Nothing for an empty text. */

@@ -1,8 +1,9 @@
-/* report_ending: the banner with the verdict and the ending (cluster/judge/recording/ending.h). */
+/* report_ending: the banner with the verdict and the ending
+ * (cluster/judge/judgement/words/ending.h). */
 #ifndef CLUSTER_WEB_PAGE_REPORT_ENDING_H
 #define CLUSTER_WEB_PAGE_REPORT_ENDING_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 #include <stdio.h>
 

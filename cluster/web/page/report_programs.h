@@ -3,7 +3,7 @@
 #ifndef CLUSTER_WEB_PAGE_REPORT_PROGRAMS_H
 #define CLUSTER_WEB_PAGE_REPORT_PROGRAMS_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 #include <stdio.h>
 

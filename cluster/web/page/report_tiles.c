@@ -1,7 +1,7 @@
 #include "cluster/web/page/report_tiles.h"
 
 #include "cluster/judge/figures/fault_words.h"
-#include "cluster/judge/recording/summary.h"
+#include "cluster/judge/judgement/words/summary.h"
 #include "cluster/web/page/page.h"
 
 #include <inttypes.h>

@@ -19,7 +19,7 @@ void log_setup(const char *process, enum log_level level);
 void log_line(enum log_level level, const char *format, ...) __attribute__((format(printf, 2, 3)));
 
 /* After an error, log the shell command that the user should run before restarting the process. The
- * rehome command that started the process prints it as advice (cluster/lab/host/proc.c). */
+ * rehome command that started the process prints it as advice (cluster/lab/host/process/proc.c). */
 void log_next(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* A path escaped for use between single quotes in such a command. */

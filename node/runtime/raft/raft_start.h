@@ -1,7 +1,8 @@
 /* raft_start: ties a node's Raft folder to the state folder around it.
  *
- * The command writes the same random mark into both (cluster/lab/host/start_mark.h). A log with
- * another mark was put back from a copy. It may lack entries that the node has acknowledged. */
+ * The command writes the same random mark into both (cluster/lab/host/disk/start_mark.h). A log
+ * with another mark was put back from a copy. It may lack entries that the node has
+ * acknowledged. */
 #ifndef NODE_RUNTIME_RAFT_RAFT_START_H
 #define NODE_RUNTIME_RAFT_RAFT_START_H
 

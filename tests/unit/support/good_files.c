@@ -1,6 +1,6 @@
 #include "tests/unit/support/good_files.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "node/base/checksum.h"
 #include "node/base/stamp.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_SUPPORT_GOOD_FILES_H
 #define TESTS_UNIT_SUPPORT_GOOD_FILES_H
 
-#include "cluster/judge/recording/runfile.h"
+#include "cluster/judge/store/runfile.h"
 #include "tests/unit/support/good_run.h"
 
 #define GOOD_PATH 512

@@ -1,7 +1,7 @@
 #include "tests/unit/support/good_report.h"
 
-#include "cluster/judge/recording/json_text.h"
-#include "cluster/judge/recording/recording.h"
+#include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/page/recording_judge.h"
 #include "tests/unit/unit.h"
 

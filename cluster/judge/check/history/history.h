@@ -1,7 +1,7 @@
 /* history: one recorded run as plain structs: the events in merged time order, the fleet's legs,
  * the call records, and facts derived from them: each process's outages and each device's nodes.
  *
- * The loader (cluster/judge/recording, or the simulator) fills the first part and calls
+ * The loader (cluster/judge/pieces, or the simulator) fills the first part and calls
  * history_prepare.
  * Times are microseconds on one clock; a run on several machines is brought to one by the
  * loader. */

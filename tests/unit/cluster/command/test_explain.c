@@ -9,7 +9,7 @@
 #include "cluster/terminal/columns.h"
 #include "cluster/terminal/outcome.h"
 
-#include "cluster/judge/recording/cluster_status.h"
+#include "cluster/judge/status/cluster_status.h"
 #include "cluster/web/page/glossary.h"
 #include "node/base/event.h"
 #include "node/runtime/store/logger.h"

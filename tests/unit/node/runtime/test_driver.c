@@ -2,7 +2,7 @@
  * role. */
 #include "node/runtime/driver.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "node/base/minmax.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/spine.h"

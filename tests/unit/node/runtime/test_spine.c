@@ -1,6 +1,6 @@
 #include "node/runtime/spine.h"
 
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "node/runtime/os/log.h"
 #include "node/runtime/zmq/zap.h"
 #include "node/runtime/zmq/zcontext.h"

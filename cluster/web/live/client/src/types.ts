@@ -263,7 +263,7 @@ export interface Simulation {
   comparison?: { what: string; refuse: number; islands: number }[];
 }
 
-/** What a run says at its end; see cluster/judge/recording/ending.h. */
+/** What a run says at its end; see cluster/judge/judgement/words/ending.h. */
 export interface Ending {
   reasons: { check: string; index: number; text: string; anchor: string; command: string; advice: string }[];
   also: string;

@@ -1,8 +1,8 @@
 #include "tests/unit/cluster/chaos/random/cut_run.h"
 
-#include "cluster/judge/recording/carried_events.h"
-#include "cluster/judge/recording/save.h"
-#include "cluster/judge/recording/trimmed_findings.h"
+#include "cluster/judge/pieces/carried_events.h"
+#include "cluster/judge/pieces/trimmed_findings.h"
+#include "cluster/judge/store/save.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -2,7 +2,7 @@
 #ifndef TESTS_UNIT_CLUSTER_CHAOS_RANDOM_CUT_RUN_H
 #define TESTS_UNIT_CLUSTER_CHAOS_RANDOM_CUT_RUN_H
 
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 
 /* A run file in memory with the whole of a prepared history. */
 struct runfile *cut_run_file(const struct history *h);

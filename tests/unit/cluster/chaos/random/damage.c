@@ -1,6 +1,6 @@
 #include "tests/unit/cluster/chaos/random/damage.h"
 
-#include "cluster/judge/recording/external_faults.h"
+#include "cluster/judge/pieces/external_faults.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 

@@ -12,7 +12,7 @@
 #include "cluster/judge/figures/effects.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/figures/site_service.h"
-#include "cluster/judge/recording/judged.h"
+#include "cluster/judge/judgement/judged.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/memory.h"

@@ -10,7 +10,7 @@
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/scenario/scenario_file.h"
-#include "cluster/judge/recording/trimmed_findings.h"
+#include "cluster/judge/pieces/trimmed_findings.h"
 #include "cluster/sim/sim_world.h"
 #include "cluster/web/page/report.h"
 #include "node/base/memory.h"

@@ -4,8 +4,8 @@
  * The folders are real, and the command's own code marks them. Only the daemons are played. The
  * cluster lives on Monday, goes on into a future that it abandons, and goes back to live today. */
 #include "cluster/lab/breaking/admission.h"
-#include "cluster/lab/host/disk_loss.h"
-#include "cluster/lab/host/script.h"
+#include "cluster/lab/host/backend/script.h"
+#include "cluster/lab/host/disk/disk_loss.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 #include "node/config/topology_file.h"

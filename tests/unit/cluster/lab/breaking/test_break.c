@@ -1,10 +1,10 @@
 /* Commands that inject and undo faults are killed between any two of their steps. For the next
  * command, the list of faults, the fault log and the processes must agree. The daemons only
  * sleep. */
-#include "cluster/judge/recording/line.h"
+#include "cluster/judge/store/line.h"
 #include "cluster/lab/breaking/break.h"
 #include "cluster/lab/breaking/fault_log.h"
-#include "cluster/lab/host/proc.h"
+#include "cluster/lab/host/process/proc.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/rand.h"
 #include "node/runtime/spine.h"

@@ -1,6 +1,6 @@
 /* The backend with a script in place of ssh, and with a clock that the linker replaces. */
-#include "cluster/lab/host/backend.h"
-#include "cluster/lab/host/machines.h"
+#include "cluster/lab/host/backend/backend.h"
+#include "cluster/lab/host/machine/machines.h"
 #include "tests/unit/unit.h"
 
 #include <stdio.h>

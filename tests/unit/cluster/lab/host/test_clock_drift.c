@@ -1,4 +1,4 @@
-#include "cluster/lab/host/clock_drift.h"
+#include "cluster/lab/host/machine/clock_drift.h"
 
 #include "cluster/judge/check/invariant/judges.h"
 #include "node/base/minmax.h"

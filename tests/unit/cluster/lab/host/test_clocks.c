@@ -1,4 +1,4 @@
-#include "cluster/lab/host/clocks.h"
+#include "cluster/lab/host/machine/clocks.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/lab/host/disk_case.h"
+#include "cluster/lab/host/disk/disk_case.h"
 
 #include "tests/unit/unit.h"
 

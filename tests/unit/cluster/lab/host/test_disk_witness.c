@@ -1,4 +1,4 @@
-#include "cluster/lab/host/disk_witness.h"
+#include "cluster/lab/host/disk/disk_witness.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/lab/host/loopback.h"
+#include "cluster/lab/host/address/loopback.h"
 
 #include "tests/unit/unit.h"
 

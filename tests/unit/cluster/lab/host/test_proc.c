@@ -1,4 +1,4 @@
-#include "cluster/lab/host/proc_local.h"
+#include "cluster/lab/host/process/proc_local.h"
 
 #include "tests/unit/unit.h"
 

@@ -1,4 +1,4 @@
-#include "cluster/lab/host/ssh_path.h"
+#include "cluster/lab/host/machine/ssh_path.h"
 #include "tests/unit/unit.h"
 
 #include <limits.h>

@@ -1,5 +1,5 @@
 /* The reasons with which a red run ends: their order, their evidence and their advice. */
-#include "cluster/judge/recording/json_text.h"
+#include "cluster/judge/text/json_text.h"
 #include "tests/unit/support/good_report.h"
 #include "tests/unit/unit.h"
 

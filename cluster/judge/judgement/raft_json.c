@@ -1,0 +1,166 @@
+#include "cluster/judge/judgement/raft_json.h"
+
+#include "cluster/judge/judgement/raft_steps.h"
+#include "cluster/judge/text/json_text.h"
+#include "node/base/design.h"
+#include "node/base/minmax.h"
+#include "node/base/proc_set.h"
+
+/* A server that abstains may have voted before it lost its disk. */
+static const char *why_of(enum ballot ballot)
+{
+    switch (ballot) {
+    case BALLOT_LEADS:
+    case BALLOT_HEARS_LEADER:
+    case BALLOT_INSTALLING:
+        return "leader";
+    case BALLOT_LATER_TERM:
+        return "term";
+    case BALLOT_NOT_VOTING:
+    case BALLOT_VOTED_SELF:
+    case BALLOT_VOTED_OTHER:
+        return "voted";
+    case BALLOT_LOG_NEWER:
+    case BALLOT_LOG_LONGER:
+        return "log";
+    case BALLOT_GRANTED:
+    case BALLOT_COUNT:
+        break;
+    }
+    UNREACHABLE("only a refusal has a reason");
+}
+
+static json_t *names_json(const struct topology *t, uint64_t nodes)
+{
+    json_t *names = json_array();
+    PROC_SET_EACH (id, nodes) {
+        json_array_append_new(names, json_string(topology_name(t, id)));
+    }
+    return names;
+}
+
+/* The number of the step under `when` that was being played, or null. */
+static json_t *step_json(const json_t *steps, int64_t at_us)
+{
+    const json_int_t number = raft_steps_number(raft_steps_at(steps, at_us));
+    return number > 0 ? json_integer(number) : json_null();
+}
+
+static json_t *election_json(const struct run_figures *f, const json_t *steps,
+                             const struct raft_story_election *e)
+{
+    const struct topology *t = f->effects.state.topology;
+    const uint64_t votes = raft_story_votes(e);
+    json_t *refused = json_array();
+    PROC_SET_EACH (id, e->answered & ~votes) {
+        json_array_append_new(refused, json_pack("{s:s, s:s}", "node", topology_name(t, id), "why",
+                                                 why_of(e->ballots[id.v])));
+    }
+
+    json_t *won = raft_story_is_open(e, t, f->end_us) ? json_null() : json_boolean(e->won);
+    return json_pack("{s:I, s:s, s:o, s:o, s:o, s:o, s:o, s:s}", "term", (json_int_t)e->term,
+                     "candidate", topology_name(t, e->candidate), "won", won, "votes",
+                     names_json(t, votes), "refused", refused, "silent",
+                     names_json(t, e->asked & ~e->answered), "step", step_json(steps, e->at_us),
+                     "by", raft_steps_caused(steps, e) ? "step" : "timer");
+}
+
+static json_t *elections_json(const struct run_figures *f, const json_t *steps, bool pre_vote)
+{
+    const struct raft_story *s = f->story;
+    json_t *list = json_array();
+    for (uint32_t i = 0; i < s->elections_n; i++) {
+        if (s->elections[i].pre_vote == pre_vote) {
+            json_array_append_new(list, election_json(f, steps, &s->elections[i]));
+        }
+    }
+    return list;
+}
+
+static json_t *operation_json(const struct topology *t, const struct request *r)
+{
+    static const char *const outcomes[] = {
+        [REQUEST_SUCCEEDED] = "ok", [REQUEST_REFUSED] = "refused", [REQUEST_UNKNOWN] = "unknown"};
+    const bool writes = r->kind == REQUEST_WRITE;
+    const bool succeeded = request_outcome(r) == REQUEST_SUCCEEDED;
+    const bool has_value = r->value[0] != '\0' && (writes || succeeded);
+
+    const char *read = NULL;
+    if (!writes) {
+        read = r->kind == REQUEST_LOCAL_READ ? "local" : "linearizable";
+    }
+
+    return json_pack("{s:s, s:s, s:o, s:s*, s:s, s:o, s:b, s:o*}", "kind",
+                     writes ? "write" : "read", "node", topology_name(t, r->node), "number",
+                     json_text_of(r->key), "read", read, "outcome", outcomes[request_outcome(r)],
+                     "value", json_text_of(has_value ? r->value : NULL), "stale", r->stale_us >= 0,
+                     "index", succeeded ? json_integer(r->index) : NULL);
+}
+
+const char *raft_json_state(const struct run_figures *f, struct proc_id node)
+{
+    const struct site_proc *p = &f->effects.state.procs[node.v];
+    if (!p->life.runs) {
+        return "down";
+    }
+    if (p->status == SITE_HUNG) {
+        return "hung";
+    }
+
+    /* Raft itself calls every server a follower that neither leads nor stands. */
+    const enum membership is = members_of(f->effects.state.members, node);
+    if (p->raft.state == RAFT_STATE_FOLLOWER && is != MEMBERSHIP_VOTER) {
+        return membership_text(is);
+    }
+    return raft_role_text(p->raft.state);
+}
+
+static json_t *log_json(const struct run_figures *f, struct proc_id node)
+{
+    const struct site_state *site = &f->effects.state;
+    const struct raft_logs_terms *log = &f->story->logs.nodes[node.v].log;
+    const struct raft_story_overwritten *lost = &f->story->overwritten[node.v];
+    const struct site_raft *raft = &site->procs[node.v].raft;
+    const int64_t last = raft_logs_last(log);
+    const int64_t first = max(max(log->first, last - RAFT_JSON_TERMS_MAX + 1), 1);
+
+    json_t *terms = json_array();
+    for (int64_t index = first; index <= last; index++) {
+        json_array_append_new(terms, json_integer(raft_logs_term(log, index)));
+    }
+
+    json_t *overwritten = json_array();
+    for (uint32_t i = 0; i < lost->n; i++) {
+        json_array_append_new(overwritten, json_integer(lost->indexes[i]));
+    }
+
+    return json_pack("{s:s, s:s, s:I, s:I, s:o, s:I, s:o}", "node",
+                     topology_name(site->topology, node), "state", raft_json_state(f, node), "term",
+                     (json_int_t)raft->term, "first", (json_int_t)first, "terms", terms, "commit",
+                     (json_int_t)max(raft->committed, 0), "overwritten", overwritten);
+}
+
+json_t *raft_json(const struct run_figures *f, const json_t *steps)
+{
+    const struct topology *t = f->effects.state.topology;
+    const struct raft_story *s = f->story;
+    if (s == NULL) {
+        return NULL;
+    }
+
+    json_t *operations = json_array();
+    for (uint32_t i = 0; i < s->requests_n; i++) {
+        json_t *one = operation_json(t, &s->requests[i]);
+        json_object_set_new(one, "step", step_json(steps, s->requests[i].asked_us));
+        json_array_append_new(operations, one);
+    }
+
+    json_t *logs = json_array();
+    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        json_array_append_new(logs, log_json(f, id));
+    }
+
+    return json_pack("{s:o, s:o, s:o, s:o, s:b}", "elections", elections_json(f, steps, false),
+                     "pre_votes", elections_json(f, steps, true), "operations", operations, "logs",
+                     logs, "complete", !s->is_cut);
+}

@@ -1,0 +1,90 @@
+#include "cluster/judge/judgement/raft_steps.h"
+
+#include "cluster/judge/text/json_text.h"
+#include "node/base/memory.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+const json_t *raft_steps_played(const json_t *steps)
+{
+    return json_object_get(steps, "played");
+}
+
+int64_t raft_steps_began_us(const json_t *step)
+{
+    return json_integer_value(json_object_get(step, "at_us"));
+}
+
+const json_t *raft_steps_at(const json_t *steps, int64_t at_us)
+{
+    const json_t *played = raft_steps_played(steps);
+    for (size_t i = json_array_size(played); i-- > 0;) {
+        if (raft_steps_began_us(json_array_get(played, i)) <= at_us) {
+            return json_array_get(played, i);
+        }
+    }
+    return NULL;
+}
+
+json_int_t raft_steps_number(const json_t *step_or_null)
+{
+    return json_integer_value(json_object_get(step_or_null, "number"));
+}
+
+bool raft_steps_caused(const json_t *steps, const struct raft_story_election *election)
+{
+    const json_t *from = json_object_get(raft_steps_at(steps, election->at_us), "hands_over_us");
+    return election->ordered || (from != NULL && election->at_us >= json_integer_value(from));
+}
+
+static bool is_set(const json_t *one, const char *key)
+{
+    return json_is_true(json_object_get(one, key));
+}
+
+static struct raft_story_asked asked_of(const struct topology *t, const json_t *one)
+{
+    struct request r = {.kind = REQUEST_READ,
+                        .node = topology_proc_named(t, json_text_at(one, "node")),
+                        .asked_us = raft_steps_began_us(one),
+                        .answered_us = REQUEST_NEVER,
+                        .stale_us = -1};
+    snprintf(r.key, sizeof r.key, "%s", json_text_at(one, "number"));
+    snprintf(r.value, sizeof r.value, "%s", json_text_at(one, "value"));
+
+    if (is_set(one, "writes")) {
+        r.kind = REQUEST_WRITE;
+    } else if (is_set(one, "local")) {
+        r.kind = REQUEST_LOCAL_READ;
+    }
+    if (is_set(one, "down") || is_set(one, "spare")) {
+        r.answered_us = r.asked_us;
+        r.reason = is_set(one, "down") ? REASON_NO_QUORUM : REASON_NOT_MEMBER;
+    }
+    return (struct raft_story_asked){r, is_set(one, "runs")};
+}
+
+/* A run of release 1.5.0 has stored only the requests to nodes that did not run, as "unheard". */
+void raft_steps_take_requests(struct run_figures *f, const json_t *steps)
+{
+    const json_t *all = json_object_get(steps, "requests");
+    const json_t *list = all != NULL ? all : json_object_get(steps, "unheard");
+    const uint32_t n = (uint32_t)json_array_size(list);
+    if (f->story == NULL) {
+        return;
+    }
+
+    struct raft_story_asked *asked = memory_new(n + 1, sizeof *asked);
+    for (uint32_t i = 0; i < n; i++) {
+        asked[i] = asked_of(f->effects.state.topology, json_array_get(list, i));
+    }
+    raft_story_match(f->story, asked, n, all == NULL);
+
+    for (uint32_t i = 0; i < n; i++) {
+        if (!asked[i].request.by_hand && asked[i].request.kind != REQUEST_WRITE) {
+            client_figures_add_unheard(&f->client, &asked[i].request);
+        }
+    }
+    free(asked);
+}

@@ -1,0 +1,5 @@
+rehome_library(files
+    SOURCES
+        bundled_files.c
+        out_file.c
+    USES runtime terminal)

@@ -1,2 +1,0 @@
-#include <czmq.h> /* PLANTED: <czmq.h> is not for cluster/judge/recording */
-#include <sqlite3.h>
