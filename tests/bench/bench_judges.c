@@ -67,7 +67,7 @@ static void judge(struct history *h, struct judged *ret)
     double prepared = chaos_cpu_s();
     struct ledger ledger;
     ledger_make(h, &ledger);
-    h->ledger = &ledger; /* cppcheck-suppress autoVariables ; freed below */
+    h->ledger = &ledger; /* freed below */
 
     double last = chaos_cpu_s();
     *ret = (struct judged){.events = h->events_n,

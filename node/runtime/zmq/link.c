@@ -78,7 +78,7 @@ static bool take_frame(struct link_socket *s)
 static bool take_frames(struct link_socket *s, unsigned limit)
 {
     bool closed = false;
-    s->closed = &closed; /* cppcheck-suppress autoVariables ; until this returns */
+    s->closed = &closed; /* until this returns */
     for (unsigned i = 0; i < limit && take_frame(s); i++) {
         if (closed) {
             return false;
