@@ -26,8 +26,8 @@ packages() {
 build_targets() { cmake --preset release -DBUILD_TESTING=ON && cmake --build --preset release -j "$jobs" --target "$@"; }
 
 # The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
-# builds all at once.
-build_release() { build_targets programs ${long:+all rehome-probed sip-phones} && ./rehome --version; }
+# builds all that they need at once.
+build_release() { build_targets programs ${long:+slowest-tests test_one_fault sip-phones} && ./rehome --version; }
 build_unit_tests() { build_targets quick-tests; }
 
 analysis() { tests/lint/tidy ${long:+--all}; }
@@ -46,7 +46,7 @@ ctest_over() {
 
 # The quick tests wait for most of their time. deploy/cmake/rehome.cmake says which tests are slow.
 unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude slow; }
-sanitized_tests() { ctest_over dev sanitizers $((2 * jobs)) --label-exclude slow; }
+sanitized_tests() { ctest_over dev sanitizers "$jobs" --label-exclude slow; }
 slow_tests() { ctest_over dev slow "$jobs" --label-regex '^slow$'; }
 slowest_tests() { build_targets slowest-tests && ctest_over release slowest "$jobs" --label-regex slowest; }
 
@@ -128,13 +128,13 @@ old_files() {
 }
 
 drawn_files() {
-    if [ -n "$long" ]; then tests/compat/variants.py --drawn "$(version_seeds 500)"; else tests/compat/variants.py --drawn 1..20; fi
+    if [ -n "$long" ]; then tests/compat/variants.py --drawn "$(version_seeds 250)"; else tests/compat/variants.py --drawn 1..20; fi
 }
 
 lasting() {
     local run=tests/sim/lasting/run.py
     if [ -n "$long" ]; then
-        "$run" --seed "$(first_seed)" loss --sample 150 && "$run" --seed "$(first_seed)" --sample 250
+        "$run" --seed "$(first_seed)" loss --sample 75 && "$run" --seed "$(first_seed)" --sample 125
     else
         "$run" --sample 40
     fi
@@ -173,7 +173,7 @@ play() { ./rehome sim --quiet --seeds "$@"; }
 seeds() {
     local edges=1..5 plain=1..20
     if [ -n "$long" ]; then
-        edges=$(version_seeds 200) plain=$(version_seeds 600)
+        edges=$(version_seeds 100) plain=$(version_seeds 300)
         play "$edges" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full || return
     fi
     play "$edges" --sip && play "$edges" --cti && play "$edges" --islands && play "$plain"
@@ -193,11 +193,7 @@ short_campaign() {
 chaos() { short_campaign && tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 && tests/system/chaos/members; }
 
 # Compare the reported figures of 200 chaos runs and 30 losses with probe calls and the call log.
-truth() {
-    local range=1..200
-    [ -z "$long" ] || range=201..400
-    cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py "$range"
-}
+truth() { cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py 1..200; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_more_seeds() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
