@@ -20,35 +20,22 @@ from typing import Any
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "meta"))
 
-from relink import ROOT, relink
+from relink import ROOT, Mistake, Stale
 
+TABLE = Path(__file__).resolve().with_name("mistakes.toml")
 TRIALS_MAX = 1500  # about ten seconds of a processor
 FIRST_BATCH = 10
 
 
 @dataclass(frozen=True)
-class Mistake:
+class Sought(Mistake):
     """An entry of mistakes.toml, which explains the fields."""
 
-    name: str
-    file: str
-    line: str
-    becomes: str
     trials: int = TRIALS_MAX
 
 
-def read_mistakes() -> dict[str, Mistake]:
-    table = tomllib.loads(Path(__file__).with_name("mistakes.toml").read_text())
-    return {name: Mistake(name, **fields) for name, fields in table.items()}
-
-
-def plant(mistake: Mistake, folder: Path) -> Path:
-    text = (ROOT / mistake.file).read_text()
-    if mistake.line not in text:
-        sys.exit(f"{mistake.name}: {mistake.file} no longer has '{mistake.line}'; mend mistakes.toml")
-    if not relink("cluster/command/rehome", mistake.file, text.replace(mistake.line, mistake.becomes), folder):
-        sys.exit(f"{mistake.name}: the changed {mistake.file} does not build; mend mistakes.toml")
-    return folder / "rehome"
+def read_mistakes() -> dict[str, Sought]:
+    return {name: Sought(TABLE, name, **fields) for name, fields in tomllib.loads(TABLE.read_text()).items()}
 
 
 def answer(program: Path, *words: str) -> dict[str, Any]:
@@ -91,8 +78,13 @@ def shrink(program: Path, failure: dict[str, Any]) -> tuple[int, str]:
     return least["left"], "" if fails_again else "`scenario run` does not fail the same check"
 
 
-def judge(mistake: Mistake, folder: Path, options: argparse.Namespace) -> bool:
-    program = plant(mistake, folder)
+def judge(mistake: Sought, folder: Path, options: argparse.Namespace) -> bool:
+    try:
+        program = mistake.plant(folder)
+    except Stale as stale:
+        print(f"FAILED  {mistake.name}: {stale}", flush=True)
+        return False
+
     before = processor_seconds()
     failure = first_failure(program, options.first, mistake.trials)
     seconds = processor_seconds() - before
