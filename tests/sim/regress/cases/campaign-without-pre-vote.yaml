@@ -1,0 +1,6 @@
+# libraft: a candidate that could not win began its next campaign without a pre-vote, and kept raising the term.
+servers: 3
+raft:
+  pre_vote: true
+when:
+  - {at: 10ms, step: break, target: S2, how: crash}

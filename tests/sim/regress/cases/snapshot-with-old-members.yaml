@@ -1,0 +1,5 @@
+# libraft: a node took a snapshot that named the members before the last change.
+servers: 3
+when:
+  - {at: 270ms, step: remove, target: S1}
+  - {at: 300ms, step: snapshot, target: S3}
