@@ -161,6 +161,11 @@ raft_search() {
     if [ -n "$long" ]; then play "$(version_seeds 20000)" --raft; else play 1..1000 --raft; fi
 }
 
+# CI plays the cases, and the release test shows that each can still fail.
+regression() {
+    if [ -n "$long" ]; then tests/sim/regress/mistakes.py; else tests/sim/regress/run; fi
+}
+
 mistakes() {
     if [ -n "$long" ]; then
         tests/sim/search/run.py --shrink
