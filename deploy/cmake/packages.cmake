@@ -39,4 +39,5 @@ add_library(PkgConfig::csv UNKNOWN IMPORTED GLOBAL)
 set_target_properties(PkgConfig::csv PROPERTIES IMPORTED_LOCATION ${CSV_LIBRARY}
                                                 INTERFACE_INCLUDE_DIRECTORIES ${CSV_INCLUDE_DIR})
 
-find_program(PROTOC_C protoc-c REQUIRED)
+find_program(PROTOC protoc REQUIRED)
+find_program(PROTOC_GEN_C protoc-gen-c REQUIRED)

@@ -61,7 +61,7 @@ endif()
 # Only the generated sources: clang-tidy needs them before it can read the hand-written ones (tests/lint/tidy).
 add_custom_target(generated)
 
-# What every target is compiled with. GENERATED: code that protoc-c wrote, which casts const away.
+# What every target is compiled with. GENERATED: code that protoc wrote, which casts const away.
 function(rehome_compile target)
     cmake_parse_arguments(PARSE_ARGV 1 arg "GENERATED;PURE" "" "")
     target_include_directories(${target} PUBLIC ${REHOME_SOURCE_DIR} ${PROJECT_BINARY_DIR})
@@ -122,10 +122,10 @@ function(rehome_generated target)
         set(out ${PROJECT_BINARY_DIR}/${stem})
         add_custom_command(
             OUTPUT ${out}.c ${out}.h
-            COMMAND ${PROTOC_C} --proto_path=. --c_out=${PROJECT_BINARY_DIR} ${proto}
+            COMMAND ${PROTOC} --plugin=protoc-gen-c=${PROTOC_GEN_C} --proto_path=. --c_out=${PROJECT_BINARY_DIR} ${proto}
             WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}
             DEPENDS ${sources}
-            COMMENT "protoc-c ${proto}"
+            COMMENT "protoc ${proto}"
             VERBATIM)
         list(APPEND generated ${out}.c ${out}.h)
     endforeach()

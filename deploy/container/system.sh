@@ -40,7 +40,7 @@ system_has_header() {
 # What WHO needs and this system lacks, under the names that every distribution knows, as one line.
 system_lacks() {
     {
-        tools='cc cmake ninja pkg-config protoc-c'
+        tools='cc cmake ninja pkg-config protoc protoc-gen-c'
         [ "$1" = demo ] || tools="$tools $system_check_tools"
         [ "$1" != full ] || tools="$tools $system_full_tools"
         for tool in $tools; do

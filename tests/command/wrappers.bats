@@ -36,7 +36,7 @@ bare_system() {
 
 with_libraries() {
     local tool
-    for tool in cc cmake ninja pkg-config protoc-c; do stand_in "$tool" true; done
+    for tool in cc cmake ninja pkg-config protoc protoc-gen-c; do stand_in "$tool" true; done
 }
 
 with_apt() { # with_apt CODE OBSTACLE
