@@ -3,14 +3,15 @@
 # A folder has a CMakeLists.txt of its own, which names its sources and its tests; the functions are in
 # deploy/cmake/rehome.cmake.
 #
-# The lower version is that of the Debian machines that build rehome for themselves (docs/development/style.md#c).
-cmake_minimum_required(VERSION 3.25...4.4)
+# The lower version is that of Debian 13, whose machines build rehome for themselves (deploy/tools.txt).
+cmake_minimum_required(VERSION 3.31...4.4)
 project(rehome VERSION 2.1.0 DESCRIPTION "A contact-centre cluster to break on purpose" LANGUAGES C)
 
 option(BUILD_TESTING "build the tests, too" ON)
 enable_testing()
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/deploy/cmake)
 include(GNUInstallDirs)
+include(tools)
 include(packages)
 include(rehome)
 

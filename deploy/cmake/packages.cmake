@@ -2,11 +2,6 @@
 find_package(PkgConfig REQUIRED)
 
 function(rehome_package name module)
-    # CMake 3.25 takes -isystem out of the flags only when it asks pkg-config. From its cache it would give
-    # other flags, and the second build would compile half of the tree again.
-    if("-isystem" IN_LIST ${name}_CFLAGS_OTHER)
-        unset(${name}_FOUND CACHE)
-    endif()
     pkg_check_modules(${name} REQUIRED IMPORTED_TARGET GLOBAL ${module})
 endfunction()
 
