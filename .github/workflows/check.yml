@@ -1,4 +1,4 @@
-# Runs ./check. It uses a Debian 13 container, because the libraft of Ubuntu 24.04 is too old.
+# Runs ./check in a Debian 13 container, which has GCC 16, CMake 4.4 and Node.js 26. The tools and the libraft of Ubuntu 24.04 are too old.
 name: check
 
 on:
