@@ -10,12 +10,18 @@
 #
 # Source it at the root of the clone. It must work in any POSIX shell, on macOS, too.
 
+# shellcheck disable=SC1091 # it is checked as a file of its own
+. deploy/provision/versions.sh
+
+# ./check looks for its tools here first, before those of a user's version manager.
+system_check_path=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:
+
 # Docker Desktop would print an advertisement after a command on a terminal.
 export DOCKER_CLI_HINTS=false
 
 # The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
 system_check_tools='bats parallel python3 jq sqlite3 curl'
-system_full_tools='gcc clang-22 clang-format-22 clang-tidy-22 cppcheck shellcheck node npm chromium'
+system_full_tools='gcc clang-22 clang-format-22 clang-tidy-22 cppcheck shellcheck npm chromium'
 
 system_lists() {
     case $1 in
@@ -61,13 +67,69 @@ system_lacks() {
     } | paste -s -d , - | sed -e 's/,/, /g'
 }
 
+# system_offered PACKAGE: the major and minor version that apt would install, as far as its lists tell without root.
+system_offered() {
+    LC_ALL=C apt-cache policy "$1" 2>/dev/null | sed -n 's/^  Candidate: \([0-9]*:\)\{0,1\}\([0-9]*\.[0-9]*\).*/\2/p'
+}
+
+# Whether this is a release whose own compiler is known to be too old. A new system has no lists that would tell.
+system_is_old_release() {
+    grep -qsE '^(VERSION|UBUNTU)_CODENAME="?(bullseye|bookworm|focal|jammy|noble)' /etc/os-release
+}
+
+# system_too_old_in_apt COMMAND PACKAGE TOOL: prints the obstacle if the command is missing, and apt's package will not do.
+system_too_old_in_apt() {
+    ! system_has "$1" && system_has apt-get || return 0
+
+    offered=$(system_offered "$2")
+    if [ -n "$offered" ] && versions_old users "$3" "$offered"; then
+        echo "rehome needs $3 $(versions_least users "$3"), but apt would install $3 $offered"
+    elif [ -z "$offered" ] && system_is_old_release; then
+        echo "rehome needs $3 $(versions_least users "$3"), but apt would install an older one"
+    fi
+}
+
+# Prints the obstacle if the tools that WHO would build with are too old. It is never cached, so an upgrade ends it.
+system_too_old() (
+    [ "$1" = demo ] || PATH=$system_check_path$PATH
+    if [ "$1" = full ]; then
+        versions_outdated developers | sed -e 's/^/development /'
+    else
+        compiler=${CC:-cc}
+        {
+            versions_outdated users | sed -e 's/^/rehome /'
+            system_too_old_in_apt "${compiler%% *}" gcc GCC
+            system_too_old_in_apt cmake cmake CMake
+        } | sed -n 1p
+    fi
+)
+
+# Whether the tools are too old for WHO. Sets `obstacle`, and `other_way` to what would let it build here.
+system_refuses_tools() {
+    too_old=$(system_too_old "$1")
+    [ -n "$too_old" ] || return 1
+
+    plan=container obstacle=$too_old
+    other_way="use Debian 13, or put GCC $(versions_least users GCC) and CMake $(versions_least users CMake) or later into /usr/local/bin"
+    [ "$1" != full ] || other_way="deploy/provision/tools, which installs them from conda-forge"
+}
+
+# A cached obstacle holds only for the same release, tools and lists of packages.
+system_fingerprint() {
+    # shellcheck disable=SC2046 # a list of files
+    { versions_found GCC "${CC:-cc}"; versions_found CMake; cat /etc/os-release $(system_lists "$1"); } 2>/dev/null | cksum
+}
+
 # shellcheck disable=SC2034 # for the caller
 system_plan() {
-    plan=container obstacle='' obstacle_code=69 lacking=''
+    plan=container obstacle='' obstacle_code=69 lacking='' other_way=''
     if [ "$(uname -s)" != Linux ]; then
         obstacle="rehome needs Linux, and this is $(uname -s)"
         return
     fi
+
+    ! system_refuses_tools "$1" || return 0
+    versions_forget_old build/release
 
     lacking=$(system_lacks "$1")
     if [ "$1" = demo ] && [ -z "$lacking" ]; then
@@ -77,11 +139,11 @@ system_plan() {
 
     obstacle="this system has no apt to install the missing tools and libraries"
     if system_has apt-get && system_has dpkg-query; then
-        obstacle_file=build/container/obstacle-$1
+        obstacle_file=build/container/obstacle-$1 obstacle_key=$(system_fingerprint "$1")
 
         # Use the cached answer: asking apt again would cost time and a sudo password at every call.
-        if [ -n "$lacking" ] && [ -s "$obstacle_file" ]; then
-            obstacle=$(cat "$obstacle_file")
+        if [ -n "$lacking" ] && [ "$(sed -n 2p "$obstacle_file" 2>/dev/null)" = "$obstacle_key" ]; then
+            obstacle=$(sed -n 1p "$obstacle_file")
             return
         fi
 
@@ -95,6 +157,9 @@ system_plan() {
             78) exit 78 ;;
             *) exit 70 ;;
         esac
+
+        # apt may have had no lists until now.
+        [ "$plan" != install ] || ! system_refuses_tools "$1" || return 0
     fi
 
     [ "$plan" = install ] || [ -n "$lacking" ] || plan=ready
@@ -148,7 +213,11 @@ system_engine() {
 
     echo "$1: ${obstacle:---container needs Docker or podman}, and $trouble." >&2
     echo "next:  $next" >&2
-    [ -z "${lacking:-}" ] || echo "or:    install these, the libraries with their headers: $lacking" >&2
+    if [ -n "${other_way:-}" ]; then
+        echo "or:    $other_way" >&2
+    elif [ -n "${lacking:-}" ]; then
+        echo "or:    install these, the libraries with their headers: $lacking" >&2
+    fi
     exit "${obstacle_code:-69}"
 }
 
@@ -183,8 +252,9 @@ system_image() {
     # shellcheck disable=SC2046,SC2086 # lists of options
     BUILDKIT_PROGRESS=plain "$engine" build --file "$file" --tag "$(system_image_name "$1")" --force-rm \
         ${REHOME_WERROR:+--build-arg REHOME_WERROR} \
-        $(system_network_options --build-arg) ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
+        $(system_network_options --build-arg) ${REHOME_BASE_IMAGE:+--build-arg "REHOME_BASE_IMAGE=$REHOME_BASE_IMAGE"} \
+        ${REHOME_MAMBA_IMAGE:+--build-arg "REHOME_MAMBA_IMAGE=$REHOME_MAMBA_IMAGE"} ${REHOME_BUILD_OPTIONS:-} . || return
 
     mkdir -p build/container
-    [ -z "${obstacle_lasts:-}" ] || echo "$obstacle" >"$obstacle_file"
+    [ -z "${obstacle_lasts:-}" ] || printf '%s\n' "$obstacle" "$obstacle_key" >"$obstacle_file"
 }

@@ -21,7 +21,9 @@ bare_system() {
     mkdir -p "$bin" "$HOME" "$clone"/{build/release/cluster/command,deploy/provision}
     cp "$root"/{rehome,demo,check} "$clone/"
     install -D "$root/tests/steps.bash" "$clone/tests/steps.bash"
-    cp -r "$root"/deploy/{cmake,container,scenarios} "$clone/deploy/"
+    cp -r "$root"/deploy/{cmake,container,scenarios,tools.txt} "$clone/deploy/"
+    cp "$root/deploy/provision/versions.sh" "$clone/deploy/provision/"
+    sed -i -e 's/^system_check_path=.*/system_check_path=/' -e "s|/etc/os-release|$HOME/os-release|" "$clone/deploy/container/system.sh"
 
     for tool in cat cut dirname grep id ln mkdir paste readlink rm sed sleep tail tr uname; do
         ln -s "$(command -v busybox || command -v "$tool")" "$bin/$tool"
@@ -37,6 +39,13 @@ bare_system() {
 with_libraries() {
     local tool
     for tool in cc cmake ninja pkg-config protoc protoc-gen-c; do stand_in "$tool" true; done
+}
+
+with_tools() { # with_tools GCC CMAKE [NODE]
+    stand_in cc "echo __clang_major__ $1"
+    stand_in gcc "echo __clang_major__ $1"
+    stand_in cmake "echo cmake version $2"
+    [ -z "${3:-}" ] || stand_in node "echo v$3"
 }
 
 with_apt() { # with_apt CODE OBSTACLE
@@ -213,6 +222,124 @@ there() {
     [ "$(grep -c '^packages' "$HOME/asked")" = 1 ]
 }
 
+@test "demo and check take a container if the compiler or CMake is too old, say why, and do not ask apt" {
+    bare_system
+    with_libraries
+    with_engine docker
+    with_apt 0 ""
+    so="so rehome runs in a Debian 13 container (docker)."
+
+    with_tools 12 3.25.1
+    for script in demo check; do
+        run -0 there "./$script"
+        [ "${lines[0]}" = "$script: rehome needs GCC 14 and CMake 3.31, but this system has GCC 12 and CMake 3.25, $so" ]
+    done
+    with_tools 16 3.9.6
+    run -0 there ./demo
+    [ "${lines[0]}" = "demo: rehome needs CMake 3.31, but this system has CMake 3.9, $so" ]
+    with_tools 14 4.0.0
+    stand_in cc 'echo 18 4'
+    run -0 there ./demo
+    [ "${lines[0]}" = "demo: rehome needs clang 19, but this system has clang 18, $so" ]
+    run -1 grep '^packages' "$HOME/asked"
+
+    rm "$bin/docker"
+    run -69 there ./demo
+    [[ "$output" == *"next:  install Docker or podman"*"or:    use Debian 13"* ]]
+}
+
+@test "demo builds natively with the tools of Debian 13, and with the compiler that CC names" {
+    bare_system
+    with_libraries
+    with_tools 14 3.31.6
+    [ "$(there ./demo 2>/dev/null)" = "native as ./rehome" ]
+
+    with_tools 12 4.4.0
+    stand_in clang-19 'echo 19 4'
+    [ "$(env -i PATH="$bin" HOME="$HOME" CC=clang-19 ./demo 2>/dev/null)" = "native as ./rehome" ]
+}
+
+@test "demo installs nothing if apt's compiler or CMake would be too old" {
+    bare_system
+    with_engine docker
+    with_apt 0 ""
+
+    echo VERSION_CODENAME=bookworm >"$HOME/os-release"
+    run -0 there ./demo
+    [[ "${lines[0]}" == "demo: rehome needs GCC 14, but apt would install an older one, so "* ]]
+
+    rm "$HOME/os-release"
+    stand_in apt-cache 'if [ "$2" = gcc ]; then echo "  Candidate: 4:12.2.0-3"; else echo "  Candidate: 3.25.1-1"; fi'
+    run -0 there ./demo
+    [[ "${lines[0]}" == "demo: rehome needs GCC 14, but apt would install GCC 12.2, so "* ]]
+
+    stand_in cc 'echo __clang_major__ 16'
+    run -0 there ./demo
+    [[ "${lines[0]}" == "demo: rehome needs CMake 3.31, but apt would install CMake 3.25, so "* ]]
+    run -1 grep '^packages' "$HOME/asked"
+
+    # This apt has lists only after it was asked what is possible.
+    stand_in apt-cache '! grep -q ^packages "$HOME/asked" || echo "  Candidate: 3.28.3-1"'
+    run -0 there ./demo
+    [[ "${lines[0]}" == *"apt would install CMake 3.28, so "* ]]
+    [ "$(grep -c '^packages' "$HOME/asked")" = 1 ]
+}
+
+@test "on Debian 12 with newer tools of its own, demo installs the libraries and builds natively" {
+    bare_system
+    with_engine docker
+    with_apt 0 ""
+    with_tools 16 4.4.0
+    echo VERSION_CODENAME=bookworm >"$HOME/os-release"
+    stand_in apt-cache 'echo "  Candidate: 3.25.1-1"'
+
+    [ "$(there ./demo 2>/dev/null)" = "native as ./rehome" ]
+    [ "$(grep -c '^packages' "$HOME/asked")" = 2 ]
+}
+
+@test "no obstacle outlives an upgrade: neither old tools, nor apt's answer, nor the compiler that CMake remembers" {
+    local known=build/release/CMakeFiles/3.25.1/CMakeCCompiler.cmake
+    bare_system
+    with_engine docker
+    with_apt 69 "apt offers no libraft-dev"
+    for gcc in 12 14 14 16; do
+        with_tools "$gcc" 4.4.0
+        there ./demo
+    done
+    [ "$(grep -c '^packages' "$HOME/asked")" = 2 ]
+
+    echo VERSION_CODENAME=trixie >"$HOME/os-release"
+    there ./demo
+    [ "$(grep -c '^packages' "$HOME/asked")" = 3 ]
+
+    with_libraries
+    remembers() {
+        printf 'set(CMAKE_C_COMPILER_ID "GNU")\nset(CMAKE_C_COMPILER_VERSION "%s")\n' "$1" | install -D /dev/stdin "$known"
+        touch build/release/CMakeCache.txt
+        [ "$(there ./demo 2>/dev/null)" = "native as ./rehome" ]
+    }
+    remembers 14.2.0
+    [ -e build/release/CMakeCache.txt ]
+    remembers 12.2.0
+    [[ ! -e build/release/CMakeCache.txt && ! -e "$known" ]]
+}
+
+@test "check --full needs the tools of developers, and takes a container or says how to get them" {
+    bare_system
+    with_apt 0 ""
+    with_tools 14 3.31.6
+    needs="check: development needs GCC 16, CMake 4.4 and Node.js 26, but this system has GCC 14, CMake 3.31 and no Node.js"
+
+    run -69 there ./check --full
+    [[ "${lines[0]}" == "$needs, and neither Docker"* && "${lines[2]}" == "or:    deploy/provision/tools"* ]]
+
+    with_engine docker
+    with_tools 16 4.4.0 20.19.2
+    run -0 env -i PATH="$bin" HOME="$HOME" REHOME_MAMBA_IMAGE=mine ./check --full
+    [[ "${lines[0]}" == "check: development needs Node.js 26, but this system has Node.js 20, so "* ]]
+    grep -q -- '--build-arg REHOME_MAMBA_IMAGE=mine' "$HOME/asked"
+}
+
 @test "an archive that cannot be reached is not remembered, and is no reason to install an engine" {
     bare_system
     with_apt 75 "the archive cannot be reached"
@@ -370,13 +497,15 @@ gets_capabilities() {
     [[ "$output" == *"usage"* ]]
 }
 
-@test "continuous integration runs check, and then the rest of check --full" {
+@test "continuous integration gets the tools of developers, runs check, and then the rest of check --full" {
     bare_system
     cp -r "$root/.ci" .
     printf '#!/bin/sh\necho "check $*"\n[ "check $*" != "$FAILING" ]\n' >check
+    printf '#!/bin/sh\necho tools\n[ tools != "$FAILING" ]\n' | install /dev/stdin deploy/provision/tools
 
     run -0 sh .ci/run
-    [ "$output" = $'check \ncheck --rest' ]
+    [ "$output" = $'tools\ncheck \ncheck --rest' ]
+    FAILING=tools run -1 sh .ci/run
     FAILING="check " run -1 sh .ci/run
     FAILING="check --rest" run -1 sh .ci/run
 }
@@ -397,6 +526,7 @@ gets_capabilities() {
     bare_system
     with_engine docker
     with_apt 77 "it needs root"
+    with_tools 16 4.4.0 26.0.0
     sed -i 's/^echo packages/echo "$*"/' deploy/provision/packages
 
     for words in "" "unit-tests seeds"; do
