@@ -5,7 +5,7 @@
 #   REHOME_MACHINES     all: a machine for each process but the recorder; else nodes have one each, and the others share two
 #   REHOME_MEMORY       MiB for each machine (default: by what runs there, 2.6 GiB in all; containers have no limit)
 #   REHOME_PROFILE      the timer profile (default: slow if the machines measure as slow, else that of the topology)
-#   REHOME_BOX          the box of virtual machines, of Debian 12 or 13
+#   REHOME_BOX          the box of virtual machines, of Debian 13
 #   REHOME_BOX_URL      a mirror or a file of the disk image from which the default box is made
 #   REHOME_BASE_IMAGE   the Debian 13 image from which containers are made (default: debian:13 of Docker Hub)
 #   REHOME_MIRROR       a mirror of Debian's archive; http_proxy, https_proxy and no_proxy are passed on, too

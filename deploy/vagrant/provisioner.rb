@@ -56,6 +56,9 @@ module Rehome
     # The providers' words for a machine that will not answer until the user starts it.
     OFF = %i[not_created preparing poweroff aborted saved shutoff paused stopped].freeze
 
+    # The releases of Debian whose compiler cannot build rehome (deploy/tools.txt).
+    TOO_OLD = { "buster" => 10, "bullseye" => 11, "bookworm" => 12 }.freeze
+
     class << self
       attr_accessor :build_failed
     end
@@ -109,9 +112,26 @@ module Rehome
       run("flock -n ~ true || { echo 'Waiting for the end of a step that an earlier command has begun.' && flock ~ true; }", there)
     end
 
-    # The folder .rehome marks an installation that has begun.
+    def release_and_architecture
+      hear(". /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
+    end
+
+    # Why nothing can be installed on a machine of that release, or nil.
+    def refusal(release)
+      return unless TOO_OLD.key?(release)
+
+      setting = Docker.provides?(@machine) ? "REHOME_BASE_IMAGE" : "REHOME_BOX"
+      "#{@machine.name} runs Debian #{TOO_OLD[release]}, whose compiler is too old for this version of rehome. It needs Debian 13.\n" \
+        "next:  copy out what you need; then vagrant destroy -f, and vagrant up without #{setting}"
+    end
+
+    # The folder .rehome marks an installation that has begun. A machine that is refused must not get it: the next `vagrant up`
+    # still starts what is installed there.
     def install
-      release, architecture = hear("mkdir -p .rehome && . /etc/os-release && echo $VERSION_CODENAME $(dpkg --print-architecture)").split
+      release, architecture = release_and_architecture
+      raise Error, refusal(release) if refusal(release)
+
+      hear("mkdir -p .rehome")
       files = config.plan.texts(config.machine)
       files["provider"] = "#{@machine.provider_name}\n"
       files["sources"] = "#{sources_digest}\n"
@@ -144,7 +164,8 @@ module Rehome
     def compare_sources
       return if hear("cat /srv/rehome/sources 2>/dev/null || true").strip == sources_digest
 
-      @machine.ui.warn("The sources differ from what is installed on #{@machine.name}. To install them:  vagrant provision")
+      advice = refusal(release_and_architecture.first) || "To install them:  vagrant provision"
+      @machine.ui.warn("The sources differ from what is installed on #{@machine.name}. #{advice}")
     end
 
     # Shell assignments for machine/rehome. They are written at each start, because the user may have set another profile.

@@ -324,8 +324,6 @@ interrupted() {
 
     run -69 packages "tool >= 2"
     [ "${lines[-1]}" = "next:  use Debian 13, or ./demo --container" ]
-    run -69 machine
-    [[ "$output" == *"Debian 13 needs no backports"* ]]
 }
 
 @test "a mirror stands in for the archive and its backports, and changes no source" {

@@ -248,16 +248,16 @@ kit_digest() {
             >"$place/rehome_$1_amd64.changes"
         touch -d "$3 hours ago" "$place/rehome_$1_amd64.changes"
     }
-    chosen() { ruby -r "$BATS_TEST_TMPDIR/deploy/vagrant/packages" -e 'puts Rehome::Packages.choose("bookworm", "amd64", ARGV[0])' "$1"; }
+    chosen() { ruby -r "$BATS_TEST_TMPDIR/deploy/vagrant/packages" -e 'puts Rehome::Packages.choose("trixie", "amd64", ARGV[0])' "$1"; }
 
-    built 1.0 bookworm 5
-    built 1.1 bookworm 4
-    built 1.2 trixie 3
+    built 1.0 trixie 5
+    built 1.1 trixie 4
+    built 1.2 forky 3
     [ "$(chosen aa)" = 1.1_amd64 ]
 
     # The host's clock was set back, or the user has gone back to earlier sources.
-    built 1.1~treeaa bookworm 2
-    built 1.1~treebb bookworm 1
+    built 1.1~treeaa trixie 2
+    built 1.1~treebb trixie 1
     [ "$(chosen aa)" = 1.1~treeaa_amd64 ]
     [ -z "$(chosen cc)" ]
 
@@ -276,13 +276,14 @@ for word; do name=$command command=$word; done
 echo "$command" >>"$ASKED.all"
 ! grep -qsx "$(wc -l <"$ASKED.all")" "$ASKED.interrupt" || exit 255
 case "$command" in
-    *os-release*) rm -f "$ASKED.key.$name" && echo bookworm amd64 ;;
+    *os-release*) echo "$(cat "$ASKED.release" 2>/dev/null || echo trixie) amd64" ;;
+    "mkdir -p .rehome") rm -f "$ASKED.key.$name" ;;
     *"sha256sum .ssh/rehome"*) cat "$ASKED.key.$name" 2>/dev/null ;;
     "cat /srv/rehome/topology.yaml"*) cat "$ASKED.topology" 2>/dev/null ;;
     hostname) cat "$ASKED.hostname" 2>/dev/null || echo "$name" ;;
     "ip "*) cat "$ASKED.addresses" 2>/dev/null || bash -c 'printf "inet %s/24\n" 192.168.{56,57,58}.20{0..4}'; rm -f "$ASKED.addresses" ;;
     "ls .rehome-sources/"*) printf '%s\n' rehome-node_1.0_amd64.deb rehome_1.0_amd64.changes rehome_1.0_amd64.deb ;;
-    "cat .rehome-sources/"*) echo "Distribution: bookworm" ;;
+    "cat .rehome-sources/"*) echo "Distribution: trixie" ;;
     "cat /srv/rehome/sources"*) cat "$ASKED.sources" 2>/dev/null ;;
     "cat >"*) cat >/dev/null ;;
     *) echo "$command" >>"$ASKED" ;;
@@ -298,7 +299,7 @@ END
 tree_with_packages() {
     mkdir -p "$tree/build/packages"
     cp -r Vagrantfile deploy "$tree/"
-    echo "Distribution: bookworm" >"$tree/build/packages/rehome_1.0_amd64.changes"
+    echo "Distribution: trixie" >"$tree/build/packages/rehome_1.0_amd64.changes"
     touch "$tree/build/packages/rehome_1.0_amd64.deb" "$tree/build/packages/rehome-node_1.0_amd64.deb"
 }
 
@@ -314,6 +315,36 @@ tree_with_packages() {
     echo >>"$tree/deploy/package"
     run -0 asked_by up sub1
     [[ "$output" == *"differ from what is installed on sub1"*"vagrant provision" ]]
+}
+
+# bats test_tags=no-program
+@test "a box of Debian 12 is refused before anything is sent to it" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    echo bookworm >"$asked.release"
+
+    run -1 asked_by up
+    [[ "$output" == *"pub runs Debian 12"*"needs Debian 13"*"next:  "*"vagrant destroy -f"*REHOME_BOX* ]]
+    run -1 grep -E 'mkdir|kit.tar|provision|machine/build' "$asked.all"
+    asked_by destroy
+}
+
+# bats test_tags=no-program
+@test "an installed machine of Debian 12 still starts, also after vagrant provision has refused it" {
+    command -v ruby >/dev/null || skip "ruby is not installed"
+    local tree="$BATS_TEST_TMPDIR/tree" asked="$BATS_TEST_TMPDIR/asked"
+    tree_with_packages
+    asked_by up sub1
+    echo bookworm >"$asked.release"
+    rm "$asked"
+
+    run -1 asked_by provision sub1
+    [[ "$output" == *"sub1 runs Debian 12"* ]]
+    run -0 asked_by up sub1
+    [[ "$output" == *"sources differ"*"sub1 runs Debian 12"* && "$output" != *"vagrant provision"* ]]
+    grep -x /srv/rehome/start "$asked"
+    run -1 grep provision "$asked"
 }
 
 # bats test_tags=no-program
@@ -521,7 +552,7 @@ tree_with_packages() {
     [[ "$(remedy "VT-x is being used by another hypervisor (VERR_VMX_IN_VMX_ROOT_MODE).")" == *"modprobe -r kvm_intel"* ]]
     [[ "$(remedy "VirtualBox can't enable the AMD-V extension. (VERR_SVM_IN_USE)")" == *"modprobe -r kvm_intel"* ]]
     [[ "$(remedy "Timed out while waiting for the machine to boot.")" == *"Vagrant for Windows"*Hyper-V*"--provider docker"* ]]
-    [[ "$(remedy "The box 'debian/bookworm64' could not be found or")" == *"unset REHOME_BOX"* ]]
+    [[ "$(remedy "The box 'debian/trixie64' could not be found or")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "The box you're attempting to add has no available version that")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "The box you're attempting to add doesn't support the provider")" == *"unset REHOME_BOX"* ]]
     [[ "$(remedy "An error occurred while downloading the remote file.")" == *https_proxy* ]]

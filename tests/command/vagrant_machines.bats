@@ -261,37 +261,6 @@ kind() {
         "$(sed -n 's/^#define COMMAND_PROFILES "\(.*\)"/\1/p' cluster/command/command.h)" ]
 }
 
-# install_on RELEASE BACKPORTS: run machine/packages with an /etc of its own and an apt whose backports are `served` or `gone`.
-install_on() {
-    etc=$BATS_TEST_TMPDIR/etc
-    mkdir -p "$etc/apt/sources.list.d"
-    echo "VERSION_CODENAME=$1" >"$etc/os-release"
-    sed "s|=/etc/|=$etc/|" deploy/provision/archive.bash >"$here/archive.bash"
-
-    program sudo 'exec "$@"'
-    program dpkg '[ "$2" = --skip-same-version ]'
-    program apt-get "
-        added() { [ -s '$etc/apt/sources.list.d/rehome-backports.list' ]; }
-        case \"\$*\" in
-            *update) ! added || [ $2 = served ] ;;
-            indextargets*-backports) ! added || [ $2 = gone ] || echo a source ;;
-            indextargets*) echo a source ;;
-        esac"
-    "$here/packages" rehome.deb
-}
-
-@test "Debian 13 gets no backports; on Debian 12 a failing backports source is removed again" {
-    install_on trixie gone
-    [ -z "$(ls "$etc/apt/sources.list.d")" ]
-
-    install_on bookworm served
-    [ -s "$etc/apt/sources.list.d/rehome-backports.list" ]
-
-    run -69 install_on bookworm gone
-    [[ "$output" == *"Debian 13 needs no backports"* ]]
-    [ -z "$(ls "$etc/apt/sources.list.d")" ]
-}
-
 # exports MIRROR: what a machine is told, if sshd gives each port of the host's loopback the next number.
 exports() {
     ruby -r ./deploy/vagrant/network -e '

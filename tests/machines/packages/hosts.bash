@@ -22,6 +22,7 @@ hosts_visible=10.77.1
 hosts_private=10.77.2
 hosts_third=10.77.3
 hosts_more=
+hosts_suite=$(root_suite)
 
 hosts_possible() {
     local tool
@@ -38,13 +39,14 @@ hosts_possible() {
 
 # The root file system is made once for a list of packages.
 hosts_prepare() {
-    local depends
+    local depends suites=("$hosts_suite")
+    [ "$hosts_suite" != bookworm ] || suites+=(bookworm-backports) # for libraft
     # shellcheck disable=SC2086 # split into words on purpose
     depends=$(printf '%s\n' $(root_depends "$@") $hosts_more | paste -sd,)
-    hosts_base=$hosts_cache/$(sha256sum <<<"$(root_suite) $depends" | cut -c 1-12)
+    hosts_base=$hosts_cache/$(sha256sum <<<"$hosts_suite $depends" | cut -c 1-12)
     [ ! -f "$hosts_base.done" ] || return 0
     root_make "$hosts_base" "systemd-sysv,dbus,libnss-systemd,iproute2,nftables,openssh-server,init-system-helpers,$depends" \
-        "$(root_suite)" "$(root_suite)-backports" || return
+        "${suites[@]}" || return
     root_quiet "$hosts_base" console-getty.service
     touch "$hosts_base.done"
 }
