@@ -18,7 +18,7 @@ system_take() {
     folder=${XDG_CACHE_HOME:-$HOME/.cache}/rehome/$1
     built=$PWD/build/releases/$1.build
 
-    [ -z "${REHOME_RELEASE:-}" ] || { echo "skip: this is the other release"; exit 0; }
+    [ -z "${REHOME_RELEASE:-}" ] || { echo "skip: this is such a system already"; exit 0; }
     for tool in mmdebstrap unshare "${@:3}"; do
         command -v "$tool" >/dev/null || { echo "skip: $tool is not installed"; exit 0; }
     done

@@ -1,6 +1,6 @@
 # root: a root file system of a Debian release, for tests that need a system of their own.
 #
-#   root_suite                        this machine's release; root_other is the one before it, or after
+#   root_suite                        this machine's release
 #   root_depends PACKAGE...           what .deb files PACKAGE depend on, but for each other, as mmdebstrap wants it
 #   root_make FOLDER INCLUDE SUITE... make one in FOLDER of the first SUITE, with the packages INCLUDE; it has the other
 #                                     suites for sources, too. What was said is in FOLDER.log
@@ -9,7 +9,6 @@
 
 # shellcheck disable=SC1091 # a file of the system
 root_suite() { (. /etc/os-release && echo "$VERSION_CODENAME"); }
-root_other() { if [ "$(root_suite)" = bookworm ]; then echo trixie; else echo bookworm; fi; }
 
 root_depends() {
     local file
