@@ -90,6 +90,7 @@ system_too_old_in_apt() {
 }
 
 # Prints the obstacle if the tools that WHO would build with are too old. It is never cached, so an upgrade ends it.
+# shellcheck disable=SC2030 # PATH is for this function only
 system_too_old() (
     [ "$1" = demo ] || PATH=$system_check_path$PATH
     if [ "$1" = full ]; then
@@ -165,7 +166,7 @@ system_plan() {
     [ "$plan" = install ] || [ -n "$lacking" ] || plan=ready
 }
 
-# shellcheck disable=SC2034 # for the caller
+# shellcheck disable=SC2034,SC2031 # for the caller; its own PATH
 system_plan_phone() {
     if system_has baresip && (PATH=$PATH:/usr/sbin:/sbin && system_has dnsmasq); then
         return
