@@ -201,7 +201,11 @@ case command
 when "plan"
   machines.each { |machine| puts [machine.name, *machine.networks].join(" ") }
 when "provision"
-  machines.each { |machine| Pretend.run(machine, command) }
+  begin
+    machines.each { |machine| Pretend.run(machine, command) }
+  rescue Vagrant::Errors::VagrantError => e
+    abort e.error_message
+  end
 when "destroy"
   machines.reverse_each { |machine| Pretend.run(machine, command) }
 else
