@@ -1,4 +1,4 @@
-# Runs ./check. It uses a Debian 13 container, because the libraft of Ubuntu 24.04 is too old.
+# Runs ./check in a Debian 13 container, which has GCC 16, CMake 4.4 and Node.js 26. The tools and the libraft of Ubuntu 24.04 are too old.
 name: check
 
 on:
@@ -19,14 +19,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - run: ./check --container
         env:
           REHOME_WERROR: "ON"
       - if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: build/check

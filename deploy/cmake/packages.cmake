@@ -2,11 +2,6 @@
 find_package(PkgConfig REQUIRED)
 
 function(rehome_package name module)
-    # CMake 3.25 takes -isystem out of the flags only when it asks pkg-config. From its cache it would give
-    # other flags, and the second build would compile half of the tree again.
-    if("-isystem" IN_LIST ${name}_CFLAGS_OTHER)
-        unset(${name}_FOUND CACHE)
-    endif()
     pkg_check_modules(${name} REQUIRED IMPORTED_TARGET GLOBAL ${module})
 endfunction()
 
@@ -39,4 +34,5 @@ add_library(PkgConfig::csv UNKNOWN IMPORTED GLOBAL)
 set_target_properties(PkgConfig::csv PROPERTIES IMPORTED_LOCATION ${CSV_LIBRARY}
                                                 INTERFACE_INCLUDE_DIRECTORIES ${CSV_INCLUDE_DIR})
 
-find_program(PROTOC_C protoc-c REQUIRED)
+find_program(PROTOC protoc REQUIRED)
+find_program(PROTOC_GEN_C protoc-gen-c REQUIRED)
