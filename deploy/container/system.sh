@@ -21,7 +21,7 @@ export DOCKER_CLI_HINTS=false
 
 # The tools that the steps of ./check cannot do without; the tests that need any other tool skip.
 system_check_tools='bats parallel python3 jq sqlite3 curl'
-system_full_tools='gcc clang-22 clang-format-22 clang-tidy-22 cppcheck shellcheck npm chromium'
+system_full_tools='gcc clang-22 clang-format-22 clang-tidy-22 shellcheck npm chromium'
 
 system_lists() {
     case $1 in
