@@ -2,11 +2,13 @@
 #include "node/base/proc_set.h"
 
 #include "cluster/sim/audit/audit_parts.h"
+#include "cluster/sim/audit/audit_voice.h"
 #include "cluster/sim/sim_raft.h"
 #include "cluster/sim/sim_topology.h"
 #include "cluster/sim/sim_world.h"
 #include "tests/unit/unit.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define S INT64_C(1000000)
@@ -254,6 +256,33 @@ TEST(test_audit__a_request_for_a_snapshot_that_stays_open_fails)
     ends_with(w, VERDICT_FAIL, "a request for a snapshot is not answered");
 }
 
+TEST(test_audit__each_new_owner_of_a_phone_has_its_own_time_for_a_snapshot)
+{
+    for (uint32_t moves = 0; moves < 2; moves++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        struct node *node = parts(w, SUB1).node;
+        struct ctimanager *m = &node->ctimanager;
+        m->devices[1] = (struct ctimanager_device){.asked = true};
+        m->snapshots_at = instant_add(a->procs[SUB1].now, duration_ms(500));
+
+        for (unsigned look = 0; look <= AUDIT_RULE_LATE; look++) {
+            node->registry.devices[0].epoch += moves;
+            m->providers[0].monitors[1].epoch += moves;
+            a->voice->procs[PGA].provider.monitors[1].epoch += moves;
+            audit_rule_look(&a->rules, a->rules.calm);
+            audit_monitors_look(a, m);
+        }
+
+        if (moves == 1) {
+            assert_string_equal(a->rules.broken, "");
+        } else {
+            assert_non_null(strstr(a->rules.broken, "a request for a snapshot is not answered"));
+        }
+        sim_world_free(&w);
+    }
+}
+
 TEST(test_audit__a_cti_event_without_a_change_fails)
 {
     struct sim_world *w = rested(AUDIT_ALL);
@@ -325,6 +354,54 @@ TEST(test_audit__a_record_with_a_wrong_ring_time_fails)
         a->records[i].row.ring_ms -= 60;
     }
     ends_with(w, VERDICT_FAIL, "a record has wrong times");
+}
+
+/* Keep only the first record of a call that rang, and return its leg. */
+static struct history_leg *keep_one_record(struct audit *a)
+{
+    const struct sim_history *log = &a->shared->history;
+    for (const struct audit_record *r = a->records; r < a->records + a->records_n; r++) {
+        for (struct history_leg *leg = log->legs; leg < log->legs + log->legs_n; leg++) {
+            if (leg->incoming && call_id_eq(leg->call, r->row.call) &&
+                device_id_eq(leg->device, r->row.device)) {
+                a->records[0] = *r;
+                a->records_n = 1;
+                return leg;
+            }
+        }
+    }
+    fail_msg("no call rang");
+    return NULL;
+}
+
+/* The phone rang 60 ms before the PG side heard of it, just as a node applied a registration. */
+TEST(test_audit__a_ring_time_may_be_short_by_the_time_that_the_cti_manager_held_the_event)
+{
+    enum { HELD, OTHER_PHONE, OTHER_NODE, CASES };
+
+    for (unsigned c = 0; c < CASES; c++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        struct history_leg *leg = keep_one_record(a);
+        struct event *e = a->shared->history.events;
+        while (e->at.us < leg->begin_us) {
+            e++;
+        }
+
+        *e = (struct event){.kind = EVENT_OWNER_CHANGED,
+                            .at = {leg->begin_us},
+                            .proc = {c == OTHER_NODE ? SUB2 : SUB1},
+                            .device = {leg->device.v + (c == OTHER_PHONE ? 1 : 0)}};
+        leg->begin_us -= 60000;
+
+        audit_records_judge(a);
+        if (c == HELD) {
+            assert_string_equal(a->rules.broken, "");
+        } else {
+            assert_non_null(strstr(a->rules.broken, "a record has wrong times"));
+        }
+        sim_world_free(&w);
+    }
 }
 
 TEST(test_audit__keys_that_are_not_on_disk_fail)
@@ -582,6 +659,78 @@ TEST(test_audit__only_a_follower_that_was_writing_may_miss_its_turn_to_campaign)
             assert_string_equal(a->rules.broken, "");
         } else {
             assert_non_null(strstr(a->rules.broken, "misses its turn to campaign"));
+        }
+        sim_world_free(&w);
+    }
+}
+
+/* Each look meets a call that was just dialled, which has no id and which its node has not seen. */
+TEST(test_audit__callers_without_a_call_id_are_told_apart_by_their_numbers)
+{
+    for (unsigned same = 0; same < 2; same++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        struct gateway *g = &parts(w, FLEET).fleet->gateways[0];
+        struct gateway_channel *channel = &g->channels[0];
+        channel->hangup_at.us = a->procs[FLEET].now.us + S;
+        channel->leg =
+            (struct call_leg){.state = LEG_RINGBACK, .server = g->station.owner, .to = "80001"};
+
+        for (unsigned look = 0; look <= AUDIT_RULE_SOON; look++) {
+            snprintf(channel->leg.from, sizeof channel->leg.from, "555000%u", same == 1 ? 0 : look);
+            audit_rule_look(&a->rules, a->rules.calm);
+            audit_fleet_look(a, parts(w, FLEET).fleet);
+        }
+
+        if (same == 1) {
+            assert_non_null(strstr(a->rules.broken, "a device and its node differ about a leg"));
+        } else {
+            assert_string_equal(a->rules.broken, "");
+        }
+        sim_world_free(&w);
+    }
+}
+
+static void ignore_sent(struct raft_io_send *, int)
+{
+}
+
+/* A request for a vote may wait for the disk, and leave after its sender was dismissed. */
+TEST(test_audit__a_spare_may_send_only_a_request_for_a_vote_that_it_made_as_a_voter)
+{
+    for (unsigned was_spare = 0; was_spare < 2; was_spare++) {
+        struct sim_world *w = rested(AUDIT_ALL);
+        struct audit *a = sim_world_audit(w);
+        const struct proc_id leader = sim_world_leader(w);
+        struct audit_node *n = &a->procs[leader.v == PUB ? SUB1 : PUB].node;
+        struct replica *r = &n->node->member.replica;
+        const struct raft_request_vote request = {.term = replica_term(r) + 1,
+                                                  .candidate_id = r->raft.id,
+                                                  .last_log_index = replica_last(r),
+                                                  .pre_vote = true};
+
+        n->ordered = true; /* it need not wait for the election timeout */
+        n->node->spare = was_spare == 1;
+        audit_raft_traced(n, &(struct event){.kind = EVENT_RAFT_ASK,
+                                             .at = audit_node_now(n),
+                                             .peer = leader,
+                                             .value = (int64_t)request.last_log_index,
+                                             .value2 = (int64_t)request.term,
+                                             .text = "pre-vote"});
+
+        struct raft_io_send send;
+        const struct raft_message message = {
+            .type = RAFT_REQUEST_VOTE,
+            .server_id = leader.v,
+            .server_address = a->procs[leader.v].parts.node->member.replica.raft.address,
+            .request_vote = request};
+        n->node->spare = true;
+        assert_int_equal(r->io_send(n->node->config.io, &send, &message, ignore_sent), 0);
+
+        if (was_spare == 1) {
+            assert_non_null(strstr(a->rules.broken, "a spare campaigns"));
+        } else {
+            assert_string_equal(a->rules.broken, "");
         }
         sim_world_free(&w);
     }

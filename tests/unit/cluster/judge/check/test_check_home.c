@@ -72,6 +72,31 @@ TEST(test_check_home__home_1_keeps_two_outages_apart)
     history_free(&good);
 }
 
+/* The bound of a brief hang of sub1 ends just after its death, while the phone has no node. The
+ * death explains that, unless the phone had lost sub1 before. */
+TEST(test_check_home__home_1_asks_whether_a_phone_stayed_only_until_the_next_outage)
+{
+    for (unsigned stayed = 0; stayed < 2; stayed++) {
+        good_run_make();
+        for (struct event *e = good_events; e < good_events + good.events_n; e++) {
+            if (e->kind == EVENT_REGISTERED && e->device.v == 9 && e->epoch == 2) {
+                e->at.us = GOOD_FAULT + 1000 * GOOD_MS;
+            } else if (e->kind == EVENT_DEVICE_LOST && e->device.v == 9) {
+                e->at.us = GOOD_FAULT + (stayed == 1 ? 100 : -100) * GOOD_MS;
+            }
+        }
+
+        const int64_t hang_us = GOOD_FAULT + 500 * GOOD_MS - good_topology.timers.home_bound.us;
+        good_run_fault(EVENT_FAULT, GOOD_SUB1, "hang", hang_us);
+        good_run_fault(EVENT_HEAL, GOOD_SUB1, "hang", hang_us + 300 * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("HOME-1")->verdict,
+                         stayed == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* The phone detects the loss of its node late. If it is in a call by then, it may finish the call
  * first; if it is idle, it must move within the bound. */
 TEST(test_check_home__home_1_lets_a_phone_finish_its_call_after_a_late_loss)

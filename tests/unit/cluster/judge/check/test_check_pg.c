@@ -128,6 +128,23 @@ TEST(test_check_pg__pg_2_takes_a_link_to_a_disabled_controller_side_for_none)
     }
 }
 
+/* The log shows no lost link. pgb needs the controller, and does not need pub. */
+TEST(test_check_pg__pg_2_allows_a_switch_after_a_cut_from_a_controller_side)
+{
+    for (unsigned needed = 0; needed < 2; needed++) {
+        good_run_make();
+        good_run_cut(GOOD_PGB, true, 9, 58000 * GOOD_MS, 61000 * GOOD_MS);
+        good_run_cut(needed == 1 ? GOOD_ICMA : GOOD_PUB, false, 9, 58000 * GOOD_MS,
+                     61000 * GOOD_MS);
+        good_run_activates(GOOD_PGA, GOOD_SUB1, 3, 60000 * GOOD_MS);
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("PG-2")->verdict,
+                         needed == 1 ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* pgb has lost its link to one controller side, or to both, when pga is granted. */
 TEST(test_check_pg__pg_2_requires_the_loss_of_both_controller_links)
 {

@@ -361,3 +361,45 @@ TEST(test_ledger_faults__a_ring_after_the_caller_left_keeps_the_route_point_reco
         assert_int_equal(found_at(caller), late == 1 ? LEDGER_OK : LEDGER_DUPLICATE);
     }
 }
+
+/* Two islands had served a device, and a node resets it long after the fault. */
+TEST(test_ledger_faults__the_reset_of_a_duplicate_is_a_fault_only_for_the_call_that_it_ends)
+{
+    const struct {
+        uint32_t device;
+        int64_t at_ms;
+        bool near_fault;
+    } resets[] = {{7, 4000, true}, {GOOD_GATEWAY, 4000, true}, {8, 4000, false}, {7, 9000, false}};
+
+    for (size_t i = 0; i < sizeof resets / sizeof resets[0]; i++) {
+        good_run_make();
+        good_topology.policies.partition = PARTITION_ISLANDS;
+        caller_at(2000, 4000, true);
+        const uint32_t leg = leg_at(3000, 4000);
+        good_run_event(EVENT_DUPLICATE, GOOD_SUB1, T + resets[i].at_ms * GOOD_MS)->device.v =
+            resets[i].device;
+
+        reconcile();
+        assert_int_equal(entry_of(leg)->near_fault, resets[i].near_fault);
+        release();
+    }
+}
+
+/* pub wakes, and rings the phone and resets it in one frame. A phone that had left pub earlier was
+ * not rung by it. */
+TEST(test_ledger_faults__the_hang_of_the_node_that_rang_a_phone_explains_an_unseen_leg)
+{
+    for (unsigned rang = 0; rang < 2; rang++) {
+        good_run_make();
+        struct event *registered = good_run_event(EVENT_REGISTERED, GOOD_FLEET, T);
+        registered->device.v = 7;
+        registered->peer = GOOD_PUB;
+        registered->epoch = 4;
+        good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", T + 1000 * GOOD_MS);
+        good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", T + 3000 * GOOD_MS);
+
+        const int64_t lost_us = T + (rang == 1 ? 3000 : 2999) * GOOD_MS;
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, lost_us)->device.v = 7;
+        assert_int_equal(found_at(leg_at(3000, 3001)), rang == 1 ? LEDGER_UNSEEN : LEDGER_LOST);
+    }
+}

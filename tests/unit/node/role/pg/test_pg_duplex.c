@@ -617,3 +617,41 @@ TEST(test_pg_duplex__a_standby_that_asks_before_its_peer_has_begun_follows_it)
     assert_true(opc_state_digest(&w->sides[A].pg.opc) == opc_state_digest(&granted->pg.opc));
     pg_world_free(w);
 }
+
+/* B is granted while its JTAPI link is down, and loses its provider before it can begin. If it
+ * slept, its copy still has a call that A has ended since. */
+TEST(test_pg_duplex__a_side_that_gives_up_before_it_begins_cuts_only_a_current_copy)
+{
+    const uint64_t call = 0x0100010000000001;
+
+    for (unsigned stale = 0; stale <= 1; stale++) {
+        struct pg_world *w = pair();
+        const struct pg_world_side *granted = &w->sides[B];
+        log_in_agents(w, A);
+        pg_world_routed_call(w, A, 0, call);
+
+        if (stale == 1) {
+            pg_world_sleep(w, B);
+            pg_world_missed(w, B, LINK_PRIVATE);
+            pg_world_event(w, A, DEVICE_EVENT_DISCONNECTED, (struct device_id){1}, call,
+                           REASON_HUNG_UP);
+            pg_world_ask(w, A, 0, AGENT_REQUEST_WRAPUP_DONE);
+            pg_world_run(w, 2000);
+        }
+        assert_int_equal(w->sides[A].rows_n, stale);
+
+        pg_world_cti(w, B, false);
+        pg_world_kill(w, A);
+        if (stale == 1) {
+            pg_world_wake(w, B);
+        }
+        assert_int_equal(granted->pg.duplex.state, DUPLEX_MONITORING);
+        assert_int_equal(granted->pg.opc.calls_n, 1);
+
+        pg_world_run(w, 2000);
+        assert_int_equal(pg_world_count(granted, EVENT_PG_ACTIVE), 0);
+        assert_int_equal(pg_world_count(granted, EVENT_PG_STANDBY), 1);
+        assert_int_equal(granted->rows_n, stale == 1 ? 0 : 1);
+        pg_world_free(w);
+    }
+}
