@@ -11,6 +11,7 @@
 
 const struct sweep_trial *sweep_sum_trial(const struct sweep_sample *sample, uint32_t nth)
 {
+    ASSERT(sample->row != NULL);
     const struct sweep *s = sample->sweep;
     const struct sweep_trial *of_seed = s->trials[sample->side] + (size_t)nth * s->rows_n;
     const struct sweep_trial *t = of_seed + (sample->row - s->rows);
