@@ -1,5 +1,7 @@
 /* raft_logs: the log of each node as the events show it: the term of every entry, the content of
- * the newest ones, and what was overwritten. A copy is a checkpoint. */
+ * the newest ones, and what was overwritten. A copy is a checkpoint.
+ *
+ * Its size is fixed, so it forgets. cluster/lab/query/recorded_log.h lists all of one log. */
 #ifndef CLUSTER_JUDGE_FIGURES_RAFT_LOGS_H
 #define CLUSTER_JUDGE_FIGURES_RAFT_LOGS_H
 

@@ -1,5 +1,8 @@
 /* recorded_log: the log of a node at the moment of a recorded run, from its events. Those describe
- * an entry in one line, and a busy node leaves some out. */
+ * an entry in one line, and a busy node leaves some out.
+ *
+ * It keeps the words of every entry, of one node. cluster/judge/figures/raft_logs.h follows all
+ * nodes in a fixed size, and so forgets most words and the oldest terms. */
 #ifndef CLUSTER_LAB_QUERY_RECORDED_LOG_H
 #define CLUSTER_LAB_QUERY_RECORDED_LOG_H
 

@@ -1,7 +1,11 @@
 /* run_player: moves forward and back in a recorded run, with only a batch of its events in memory.
  *
  * When it first passes one of a few evenly spaced moments, it keeps a copy of its state. To go
- * back, it returns to the nearest earlier copy, and reads on from there. */
+ * back, it returns to the nearest earlier copy, and reads on from there.
+ *
+ * It takes a finished run as the loader prepares it, with the legs of the calls, and so can give a
+ * whole status. cluster/web/live/playback.h takes the raw rows of a file that may still grow, and
+ * moves only a dashboard. */
 #ifndef CLUSTER_LAB_QUERY_RUN_PLAYER_H
 #define CLUSTER_LAB_QUERY_RUN_PLAYER_H
 

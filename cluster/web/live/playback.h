@@ -2,7 +2,10 @@
  *
  * The head cursor reads the file once, in time order, and saves checkpoints of its dashboard. A
  * seek replays the events since the nearest earlier checkpoint. When the checkpoints fill their
- * memory, every second one is dropped. */
+ * memory, every second one is dropped.
+ *
+ * It takes raw rows, which may arrive late or be deleted, and moves only a dashboard. For a whole
+ * status of a finished run, with its registry and calls, see cluster/lab/query/run_player.h. */
 #ifndef CLUSTER_WEB_LIVE_PLAYBACK_H
 #define CLUSTER_WEB_LIVE_PLAYBACK_H
 

@@ -1,6 +1,9 @@
 /* raft_safety: rebuilds the log of each node from the events raft_entry, and tests the properties
  * of Figure 3 of the Raft paper that compare logs. A busy node does not trace every entry; only
- * traced entries are tested. */
+ * traced entries are tested.
+ *
+ * A node counts only after the event that begins its log. check_raft_lost.c compares single
+ * committed entries, and needs no such beginning. */
 #ifndef CLUSTER_JUDGE_CHECK_HISTORY_RAFT_SAFETY_H
 #define CLUSTER_JUDGE_CHECK_HISTORY_RAFT_SAFETY_H
 

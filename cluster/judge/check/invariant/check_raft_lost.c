@@ -1,5 +1,8 @@
 /* The part of RAFT-3 that names a lost entry. It needs the events raft_entry, which the first two
- * releases and the seeds of the simulation do not record. */
+ * releases and the seeds of the simulation do not record.
+ *
+ * Unlike raft_safety.h, it rebuilds no whole log. So it also works in a later piece of a long run,
+ * which lacks the event that begins a node's log. */
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "node/base/event_values.h"
