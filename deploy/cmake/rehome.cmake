@@ -226,6 +226,8 @@ function(rehome_test_program target)
     set(REHOME_OPTIMISE -O0)
     add_executable(${target} ${ARGN})
     rehome_compile(${target})
+    # Each test is a process, and loading the libraries that it does not call would take longer than most tests.
+    target_link_options(${target} PRIVATE LINKER:--as-needed)
     if(MOLD)
         set_target_properties(${target} PROPERTIES LINKER_TYPE MOLD)
     endif()

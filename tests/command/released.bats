@@ -54,6 +54,7 @@ says_all() {
     lacks <(cat tests/compat/{json,http}.txt) "$BATS_TEST_TMPDIR/face" | (! grep .)
 }
 
+# bats test_tags=full
 @test "every JSON value, HTTP route and metric of the last release still exists with the same type" {
     face_later_json "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/face"
 
