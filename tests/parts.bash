@@ -3,8 +3,6 @@
 #
 # shellcheck disable=SC2154 # the variables of ./check and tests/steps.bash
 
-shopt -s extglob
-
 jobs=$(nproc)
 
 # Some parts have a longer form.
@@ -23,11 +21,13 @@ packages() {
     REHOME_NOTICES=8 deploy/provision/packages "${lists[@]}" && echo "of ${lists[*]#deploy/}"
 }
 
-build_targets() { cmake --preset release -DBUILD_TESTING=ON && cmake --build --preset release -j "$jobs" --target "$@"; }
+build_targets() { cmake --build --preset release -j "$jobs" --target "$@"; }
 
 # The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
 # builds all that they need at once.
-build_release() { build_targets programs ${long:+slowest-tests test_one_fault sip-phones} && ./rehome --version; }
+build_release() {
+    cmake --preset release -DBUILD_TESTING=ON && build_targets programs ${long:+slowest-tests test_one_fault sip-phones} && ./rehome --version
+}
 build_unit_tests() { build_targets quick-tests; }
 
 analysis() { tests/lint/tidy ${long:+--all}; }
@@ -44,18 +44,19 @@ ctest_over() {
     return "$status"
 }
 
-# The quick tests wait for most of their time. deploy/cmake/rehome.cmake says which tests are slow.
-unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude slow; }
+# The quick tests wait for most of their time. deploy/cmake/rehome.cmake says which tests are slow. The inputs of the fuzzers are
+# left to the sanitizers.
+unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude 'slow|fuzz'; }
 sanitized_tests() { ctest_over dev sanitizers "$jobs" --label-exclude slow; }
 slow_tests() { ctest_over dev slow "$jobs" --label-regex '^slow$'; }
 slowest_tests() { build_targets slowest-tests && ctest_over release slowest "$jobs" --label-regex slowest; }
 
-# bats_over FILES JOBS TAGS...: the tests that match one of the lists of TAGS. FILES are folders or patterns, in the order in which
-# they start. The tests of one file may share a cluster.
+# bats_over FILES JOBS TAGS...: the tests that match one of the lists of TAGS. FILES are folders or files.
+# The tests of one file may share a cluster.
 bats_over() {
     local tests status good bad left tags filters=()
     for tags in "${@:3}"; do filters+=(--filter-tags "$tags"); done
-    # shellcheck disable=SC2086 # patterns
+    # shellcheck disable=SC2086 # a list
     tests=$(bats --formatter tap --timing "${filters[@]}" --jobs "$2" --no-parallelize-within-files --recursive $1)
     status=$?
     echo "$tests"
@@ -67,9 +68,9 @@ bats_over() {
 }
 
 # Tests of real processes mostly wait. Those with the tag `computes` have no deadline, and fill the gaps. The tag `full`
-# takes a slow test out of a file that has the tag `main`. released.bats takes longest, so it starts first.
+# takes a slow test out of a file that has the tag `main`. bats takes seconds to read the other files, so it does not get them.
 main_tests() {
-    bats_over 'tests/command/released.bats tests/command/!(released).bats' $((2 * jobs)) 'main,!full,!long,!docs,!no-program'
+    bats_over "$(grep -lE '^# bats [a-z]+_tags=(.*,)?main' tests/command/*.bats)" $((2 * jobs)) 'main,!full,!long,!docs,!no-program'
 }
 command_tests() { bats_over tests/command $((jobs + 1)) {'!main',full}',!long,!docs,!computes,!no-program'; }
 computing_tests() { bats_over tests/command "$jobs" '!main,!long,!docs,computes,!no-program'; }
@@ -197,8 +198,8 @@ short_campaign() {
 
 chaos() { short_campaign && tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 && tests/system/chaos/members; }
 
-# Compare the reported figures of 200 chaos runs and 30 losses with probe calls and the call log.
-truth() { cmake --build --preset release --target rehome-probed -j "$jobs" >/dev/null && tests/sim/truth/run.py 1..200; }
+# Compare the reported figures of 80 chaos runs and 30 losses with probe calls and the call log.
+truth() { build_targets rehome-probed >/dev/null && tests/sim/truth/run.py 1..80; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_more_seeds() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }

@@ -335,7 +335,6 @@ function(rehome_fuzz name)
     add_test(NAME fuzz__${name} COMMAND ${target} ${corpus} --seeds ${arg_SEEDS}
              WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
     set_tests_properties(fuzz__${name} PROPERTIES TIMEOUT 120 LABELS fuzz)
-    add_dependencies(quick-tests ${target})
 endfunction()
 
 # Install everything that is not a program. The manual pages are generated from --help at install time.

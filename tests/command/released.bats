@@ -88,6 +88,7 @@ says_all() {
     eventually 60 says_all
 }
 
+# bats test_tags=full
 @test "every JUnit name of the last release still exists" {
     face_junit "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/junit"
     grep -q HOME-1 tests/compat/junit.txt
@@ -97,6 +98,7 @@ says_all() {
     [ -z "$output" ]
 }
 
+# bats test_tags=full
 @test "every CSV file begins with the columns of the last release, in their order" {
     face_csv "$BATS_TEST_TMPDIR" >"$BATS_TEST_TMPDIR/today"
     released=$(<tests/compat/csv.txt)
@@ -108,6 +110,7 @@ says_all() {
     done <<<"$released"
 }
 
+# bats test_tags=full
 @test "the quick commands in the manual of the last release keep their exit codes and JSON keys" {
     python3 -B tests/compat/manual.py check "tests/compat/$LAST"
 }
@@ -204,6 +207,7 @@ keeps_verdict() { # RELEASE
     lacks service_start revision
 }
 
+# bats test_tags=full
 @test "a recorded run of each earlier release keeps its verdict, and can be inspected and reported" {
     for release in $EARLIER; do keeps_verdict "$release"; done
 }

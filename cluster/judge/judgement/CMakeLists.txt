@@ -21,6 +21,6 @@ rehome_library(judgement
     USES base proto check figures text store reader pieces
     PACKAGES jansson)
 
-rehome_test(looks USES judgement status export good_files)
+rehome_test(looks USES judgement status export good_files SLOW .)
 rehome_test(step_checks USES judgement)
 rehome_test(time_jumps USES judgement good_run)

@@ -11,4 +11,4 @@ rehome_library(live
     PACKAGES jansson microhttpd sodium sqlite3 uv z)
 
 rehome_test(dashboard USES live)
-rehome_test(playback USES live)
+rehome_test(playback USES live SLOW .)

@@ -16,7 +16,7 @@ rehome_library(icm PURE
 rehome_test(icm USES icm)
 rehome_test(majority USES icm)
 rehome_test(mds USES icm
-    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c)
+    SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c SLOW the_gap_of_a_returning)
 rehome_test(mds_epochs USES icm
     SOURCES ${PROJECT_SOURCE_DIR}/tests/unit/node/role/icm/icm_pair.c)
 rehome_test(mds_lost_disk USES icm
