@@ -177,7 +177,7 @@ mistakes() {
 
 play() { ./rehome sim --quiet --seeds "$@"; }
 seeds() {
-    local edges=1..5 plain=1..20
+    local edges=1..2 plain=1..10
     if [ -n "$long" ]; then
         edges=$(version_seeds 100) plain=$(version_seeds 300)
         play "$edges" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full || return

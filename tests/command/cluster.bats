@@ -107,6 +107,7 @@ teardown() {
     [ -z "$(ls -A "$REHOME_HOME/clusters")" ]
 }
 
+# bats test_tags=full
 @test "a killed node restarts, and clusters in two REHOME_HOME folders do not disturb each other" {
     run "$REHOME" up --topology small --quiet
     [ "$status" = 0 ]
@@ -259,6 +260,7 @@ teardown() {
     done
 }
 
+# bats test_tags=full
 @test "check judges a cluster with manual faults while the cluster runs, and down judges the whole run" {
     "$REHOME" up --topology small
     "$REHOME" kill sub1

@@ -188,6 +188,7 @@ print(ended.returncode, ended.stderr)' "$REHOME" status --json
     [ -z "$output" ]
 }
 
+# bats test_tags=full
 @test "an unhealthy status exits 1; a request without a quorum, a leader or a running target exits 69" {
     "$REHOME" kill pub --quiet
     ends 1 "$REHOME" status

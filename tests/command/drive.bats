@@ -36,6 +36,7 @@ state_of() {
     "$REHOME" phone 1051 answer
 }
 
+# bats test_tags=full
 @test "a call that stays outlasts its node and an impatient user of another fleet, and its story has the lanes of the move" {
     "$REHOME" up --topology two-rooms --quiet
     "$REHOME" traffic off --quiet
@@ -64,6 +65,7 @@ state_of() {
         contains([["device_lost", "sub1"], ["registered", "sub2"]])'
 }
 
+# bats test_tags=full
 @test "configuration that nothing reads is refused, and an undo restores what was there" {
     "$REHOME" up --topology small --quiet --calls-per-second 0
     for wrong in login=manual control=until_clear nonsense=1 recovery.99=1050 recovery.80001=4711 fallback=never; do
@@ -96,6 +98,7 @@ state_of() {
     [[ "$output" == *"there is no node 'pga'; the nearest name is 'pub'"* ]]
 }
 
+# bats test_tags=full
 @test "the agent and phone commands control an agent and two phones" {
     "$REHOME" up --topology small --quiet --calls-per-second 0
 

@@ -95,6 +95,7 @@ open_in_spine() {
     [ "$("$REHOME" faults --json | jq -c '[.faults[].id]')" = "[3]" ]
 }
 
+# bats test_tags=full
 @test "processes and files that root creates in a user's cluster belong to that user" {
     [ "$(id -u)" = 0 ] || skip "only root can be somebody else"
     mkdir -m 700 "$REHOME_HOME"

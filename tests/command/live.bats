@@ -204,6 +204,7 @@ kill_sub1='["kill", "sub1", "--how", "crash", "--no-wait"]'
     promtool check rules "$body"
 }
 
+# bats test_tags=full
 @test "open starts the browser, shows no faults from before a restart, and serves recorded runs without a cluster" {
     up
     printf '#!/bin/sh\necho "$1" >"%s"\n' "$body.opened" >"$body.browser"

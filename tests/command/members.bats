@@ -28,6 +28,7 @@ members() { "$REHOME" raft --json | jq -r '[.nodes[].member] | join(" ")'; }
     [[ "$summary" == "No fault was made."* && "$(jq -r .verdict <<<"$output")" != fail ]]
 }
 
+# bats test_tags=full
 @test "the leader is removed under traffic, stays removed over down and up, and rejoins with an empty log" {
     "$REHOME" up --topology small --quiet
     "$REHOME" raft transfer sub1 || [ $? = 73 ]

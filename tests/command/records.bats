@@ -195,6 +195,7 @@ routed() {
     [ "$("$REHOME" tcd --json | jq '.rows | length')" = "$total" ]
 }
 
+# bats test_tags=full
 @test "with two controller sides, a call is found by each identifier in its record" {
     cd "$BATS_TEST_TMPDIR"
     "$REHOME" topology new two.yaml --servers pub,sub1,sub2 --phones 40 --agents 20 --quiet

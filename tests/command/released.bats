@@ -149,6 +149,7 @@ accepts_files() { # RELEASE
     done
 }
 
+# bats test_tags=full
 @test "every topology, scenario and experiment of the last release is still accepted" {
     accepts_files "$LAST"
 }

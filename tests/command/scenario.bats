@@ -147,6 +147,7 @@ refuses() {
     refuses 22:66 "at_most: soon" "when: pg_lots" "there is no condition 'pg_lots'"
 }
 
+# bats test_tags=full
 @test "the bounds and conditions of custom promises decide their verdicts, and check prints them" {
     unset REHOME_SHARE
     sed '/^promises:/,$d; s/^name: .*/name: mine/; s/^number: .*/number: 99/' deploy/scenarios/subscriber-fails.yaml >"$BATS_TEST_TMPDIR/mine.yaml"
@@ -169,6 +170,7 @@ EOF
     grep -q 'TCD-1<br>MY-LEDGER' "$BATS_TEST_TMPDIR/run/report.html"
 }
 
+# bats test_tags=full
 @test "a custom scenario is judged by its own promises, even after its file is deleted" {
     unset REHOME_SHARE
     sed 's/^name: .*/name: mine/; s/^number: .*/number: 99/; s/S1-/MY-/' deploy/scenarios/subscriber-fails.yaml >"$BATS_TEST_TMPDIR/mine.yaml"

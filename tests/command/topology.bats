@@ -25,6 +25,7 @@ teardown() {
     done
 }
 
+# bats test_tags=full
 @test "every bad topology exits 78 with file:line:col and its expected message" {
     local seen=0
     for file in tests/unit/node/config/topology/bad/*.yaml; do

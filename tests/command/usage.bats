@@ -32,6 +32,7 @@ widest() {
     LC_ALL=C.UTF-8 wc -L
 }
 
+# bats test_tags=full
 @test "every command has a --help of at most 80 columns, with an example" {
     commands=$("$REHOME" --help | awk '/^  [a-z]/ {print $1}')
     [ "$(wc -w <<<"$commands")" -ge 26 ]
@@ -211,6 +212,7 @@ words() {
     "$REHOME" scenario show 1 | grep 'Agents of the dead subscriber are logged out with 50003 and get no calls'
 }
 
+# bats test_tags=full
 @test "the output of inspection commands fits an 80-column terminal, and no line ends in blanks" {
     "$REHOME" sim --scenario subscriber-fails --topology small --seeds 1 --report "$BATS_TEST_TMPDIR/run" --quiet
     run -69 "$REHOME" registrations --run "$BATS_TEST_TMPDIR/run" --at 0s
