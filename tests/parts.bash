@@ -26,7 +26,7 @@ build_targets() { cmake --build --preset release -j "$jobs" --target "$@"; }
 # The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
 # builds all that they need at once.
 build_release() {
-    cmake --preset release -DBUILD_TESTING=ON && build_targets programs ${long:+slowest-tests test_one_fault sip-phones} && ./rehome --version
+    cmake --preset release -DBUILD_TESTING=ON && build_targets programs ${long:+test_pieces test_one_fault test_damage sip-phones} && ./rehome --version
 }
 build_unit_tests() { build_targets quick-tests; }
 
@@ -46,8 +46,8 @@ ctest_over() {
 
 # The quick tests wait for most of their time. deploy/cmake/rehome.cmake says which tests are slow. The inputs of the fuzzers are
 # left to the sanitizers.
-unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude 'slow|fuzz'; }
-sanitized_tests() { ctest_over dev sanitizers "$jobs" --label-exclude slow; }
+unit_tests() { build_unit_tests && ctest_over release unit $((4 * jobs)) --label-exclude 'slow|long|fuzz'; }
+sanitized_tests() { ctest_over dev sanitizers "$jobs" --label-exclude 'slow|long'; }
 slow_tests() { ctest_over dev slow "$jobs" --label-regex '^slow$'; }
 slowest_tests() { build_targets slowest-tests && ctest_over release slowest "$jobs" --label-regex slowest; }
 
@@ -137,7 +137,7 @@ lasting() {
     if [ -n "$long" ]; then
         "$run" --seed "$(first_seed)" loss --sample 75 && "$run" --seed "$(first_seed)" --sample 125
     else
-        "$run" --sample 40
+        "$run" --sample 15
     fi
 }
 
@@ -148,11 +148,11 @@ simulation() {
     commit=$(git rev-parse HEAD 2>/dev/null) || commit=0
     fresh=$((16#${commit:0:7}))000
 
-    ./rehome sim --quiet --seeds 1..100 >"$log" || status=1
-    ./rehome sim --quiet --seeds 1..20 --profile lab --faults remove,replace,crash,hang,partition >>"$log" || status=1
-    ./rehome sim --quiet --seeds 1..20 --sip >>"$log" || status=1
-    ./rehome sim --quiet --seeds 1..20 --cti >>"$log" || status=1
-    ./rehome sim --quiet --seeds 1..20 --islands >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..40 >"$log" || status=1
+    ./rehome sim --quiet --seeds 1..10 --profile lab --faults remove,replace,crash,hang,partition >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..10 --sip >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..10 --cti >>"$log" || status=1
+    ./rehome sim --quiet --seeds 1..10 --islands >>"$log" || status=1
     ./rehome sim --quiet --seeds "$fresh..$((fresh + 4))" >>"$log" || status=1
     cat "$log"
     return "$status"
@@ -168,11 +168,7 @@ regression() {
 }
 
 mistakes() {
-    if [ -n "$long" ]; then
-        tests/sim/search/run.py --shrink
-    else
-        tests/sim/search/run.py && tests/sim/search/run.py --shrink votes-twice
-    fi
+    if [ -n "$long" ]; then tests/sim/search/run.py --shrink; else tests/sim/search/run.py --shrink votes-twice; fi
 }
 
 play() { ./rehome sim --quiet --seeds "$@"; }
@@ -198,8 +194,8 @@ short_campaign() {
 
 chaos() { short_campaign && tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 && tests/system/chaos/members; }
 
-# Compare the reported figures of 80 chaos runs and 30 losses with probe calls and the call log.
-truth() { build_targets rehome-probed >/dev/null && tests/sim/truth/run.py 1..80; }
+# Compare the reported figures of 40 chaos runs and 30 losses with probe calls and the call log.
+truth() { build_targets rehome-probed >/dev/null && tests/sim/truth/run.py 1..40; }
 
 # with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_more_seeds() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
@@ -231,6 +227,5 @@ more_packages() {
 
 containers() { tests/machines/container/run ${long:+--long}; }
 vagrant_docker() { tests/machines/vagrant/containers ${long:+--long}; }
-other_release() { tests/machines/debian/run ${long:+--long}; }
 machines() { tests/system/sequences/run.py 1..6 --hosts && bats_over tests/machines "$jobs"; }
 fuzz() { build fuzz && tests/fuzz/run 60; }

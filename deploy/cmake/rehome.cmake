@@ -3,7 +3,7 @@
 #   rehome_library(NAME [PURE] [SOURCES a.c …] [PROTO a.proto …] [USES name …] [PACKAGES name …])
 #   rehome_program(NAME SOURCES a.c … [USES name …] [PACKAGES name …] [DESTINATION dir])
 #   rehome_bench(NAME [USES name …] [PACKAGES name …] [SOURCES more.c …])
-#   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds] [SLOW test …] [SLOWEST test …])
+#   rehome_test(MODULE [USES name …] [PACKAGES name …] [SOURCES more.c …] [TIMEOUT seconds] [SLOW test …] [SLOWEST test …] [LONG test …])
 #   rehome_fixture(NAME SOURCES a.c … [USES name …] [PACKAGES name …])
 #   rehome_embed(OUT_VARIABLE symbol file)
 #
@@ -223,9 +223,10 @@ find_program(MOLD mold)
 
 # rehome_test_program(TARGET SOURCE…): a test spends its time in the product, so its own code is not worth optimising.
 function(rehome_test_program target)
-    set(REHOME_OPTIMISE -O0)
     add_executable(${target} ${ARGN})
     rehome_compile(${target})
+    # The last option counts, also against the flags of a preset.
+    target_compile_options(${target} PRIVATE -O0)
     # Each test is a process, and loading the libraries that it does not call would take longer than most tests.
     target_link_options(${target} PRIVATE LINKER:--as-needed)
     if(MOLD)
@@ -238,10 +239,11 @@ endfunction()
 # and the binary runs the one that its argument names (tests/unit/unit.h).
 #
 # A test that computes for over two seconds is SLOW: ./check leaves it to CI, which runs it with the sanitizers. One that would
-# take minutes with those is SLOWEST, and runs without them. Both run at idle priority, so they must have no deadline of their own.
-# Each word is how some tests' names go on after `test_NAME__`; `.` stands for all that are not SLOWEST.
+# take half a minute with those is SLOWEST, and runs without them. LONG ones are left to the part `damage` of ./check --long.
+# All these run at idle priority, so they must have no deadline of their own.
+# Each word is how some tests' names go on after `test_NAME__`; `.` stands for all that no slower list has.
 function(rehome_test name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIMEOUT" "SOURCES;USES;PACKAGES;SLOW;SLOWEST")
+    cmake_parse_arguments(PARSE_ARGV 1 arg "" "TIMEOUT" "SOURCES;USES;PACKAGES;SLOW;SLOWEST;LONG")
     rehome_no_leftovers()
     if(NOT BUILD_TESTING)
         return()
@@ -272,7 +274,7 @@ function(rehome_test name)
     set_tests_properties(${tests} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT} LABELS unit
                          SKIP_REGULAR_EXPRESSION "\\[  SKIPPED \\]")
 
-    foreach(pace SLOWEST SLOW)
+    foreach(pace LONG SLOWEST SLOW)
         foreach(words IN LISTS arg_${pace})
             set(named ${tests})
             list(FILTER named INCLUDE REGEX "^test_${name}__${words}")

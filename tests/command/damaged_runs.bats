@@ -49,6 +49,7 @@ some_records() {
     caught "$(doubles "Partial = 'Y'")" ".ledger.duplicate == $cut"
 }
 
+# bats test_tags=long
 @test "one lost or doubled record fails a run with random faults, under both policies and with both edges" {
     for words in "1" "2 --islands" "3 --sip" "4 --cti"; do
         rm -rf "$good"

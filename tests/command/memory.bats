@@ -47,7 +47,7 @@ looks() {
     cat "$out"
 }
 
-# bats test_tags=computes
+# bats test_tags=computes,long
 @test "two million more events change neither the verdict, nor a look, nor their bounds, and a lost record is still found" {
     WRITES=5 simulate --topology small --duration 5m --rate 4
     run -1 in_pieces "$out.first"

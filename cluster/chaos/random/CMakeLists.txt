@@ -15,9 +15,9 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
 
 # These play whole clusters in virtual time.
 rehome_test(sim_seeds USES random SLOW nothing_fails a_seed_and every_kind)
-rehome_test(damage USES damage SLOWEST the_judges SLOW .)
+rehome_test(damage USES damage LONG the_judges SLOW .)
 rehome_test(one_fault USES damage SLOW .)
-rehome_test(pieces USES damage SLOWEST also SLOW .)
+rehome_test(pieces USES damage LONG also SLOWEST .)
 if(REHOME_PLANTS)
     rehome_test(plants USES random SLOW .)
 endif()

@@ -14,4 +14,4 @@ rehome_library(verdict
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)
 
 rehome_test(process_logs USES verdict)
-rehome_test(trim USES damage export SLOW .)
+rehome_test(trim USES damage export SLOWEST nor_with SLOW .)

@@ -17,7 +17,7 @@ rehome_library(breaking
         target.c
     USES operator state)
 
-rehome_test(admission USES breaking site TIMEOUT 120 SLOW nodes_start sides_start)
+rehome_test(admission USES breaking site TIMEOUT 120 SLOWEST nodes_start SLOW sides_start)
 rehome_test(break USES breaking TIMEOUT 60)
 rehome_test(cut_parts USES breaking)
 rehome_test(target USES breaking)

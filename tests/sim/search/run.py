@@ -109,6 +109,10 @@ def main() -> int:
     if not set(options.names) <= set(mistakes):
         parser.error(f"the mistakes are: {', '.join(mistakes)}")
 
+    # CI plants only one mistake, and must still notice when another no longer fits the source.
+    for mistake in mistakes.values():
+        mistake.changed_source()
+
     with tempfile.TemporaryDirectory() as folder:
         os.environ["REHOME_HOME"] = f"{folder}/home"
         results = [judge(mistakes[name], Path(folder), options) for name in options.names or mistakes]
