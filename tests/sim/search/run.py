@@ -110,8 +110,11 @@ def main() -> int:
         parser.error(f"the mistakes are: {', '.join(mistakes)}")
 
     # CI plants only one mistake, and must still notice when another no longer fits the source.
-    for mistake in mistakes.values():
-        mistake.changed_source()
+    try:
+        for mistake in mistakes.values():
+            mistake.changed_source()
+    except Stale as stale:
+        sys.exit(str(stale))
 
     with tempfile.TemporaryDirectory() as folder:
         os.environ["REHOME_HOME"] = f"{folder}/home"
