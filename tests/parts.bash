@@ -125,7 +125,11 @@ habits() {
 }
 
 old_files() {
-    if [ -n "$long" ]; then tests/compat/variants.py; else tests/compat/variants.py --sample 15; fi
+    if [ -n "$long" ]; then
+        tests/compat/variants.py ' -$' && tests/compat/variants.py --seed "$(first_seed)" --sample 250
+    else
+        tests/compat/variants.py --sample 15
+    fi
 }
 
 drawn_files() {
