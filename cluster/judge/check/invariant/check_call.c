@@ -180,6 +180,16 @@ static bool refused_old_owner(const struct history *h, struct device_id device, 
     return false;
 }
 
+/* Whether the device has no server at `at`, because it gave up a node that was silent. That node
+ * notices only when the keepalives run out, and until then a desktop can answer a call there. */
+static bool gave_up_silent_node(const struct history *h, struct device_id device, int64_t at)
+{
+    const struct history_move *last = history_last_move(h, device, at);
+    return last != NULL && !proc_id_some(last->node) &&
+           may_be_silent(h, history_server(h, device, last->at - 1),
+                         last->at - expect_detection_us(h), last->at);
+}
+
 /* How long the leg was silent because its new media peer never started its own media: the peer had
  * left its CallManager, or that died, hung or was cut off before it could send the command. */
 static int64_t silence_of_joined(const struct history *h, const struct history_leg *leg)
@@ -198,7 +208,8 @@ static int64_t silence_of_joined(const struct history *h, const struct history_l
         const int64_t from = begin->at.us - expect_detection_us(h);
         const int64_t until = begin->at.us + expect_detection_us(h);
         if (may_be_silent(h, server_of(h, joined, leg->call, begin->at.us), from, until) ||
-            refused_old_owner(h, joined, from, until)) {
+            refused_old_owner(h, joined, from, until) ||
+            gave_up_silent_node(h, joined, begin->at.us)) {
             return leg->end_us - begin->at.us;
         }
     }

@@ -238,6 +238,49 @@ TEST(test_check__call_1_forgives_a_phone_that_had_left_a_faulty_node)
     }
 }
 
+/* Phone 3 gave up pub during a hang, and has no server yet. pub has not noticed, lets a desktop
+ * answer for it, and connects phone 7. */
+TEST(test_check__call_1_forgives_a_phone_that_gave_up_a_silent_node_and_has_no_other)
+{
+    enum { GAVE_UP, NO_FAULT, FOUND_ANOTHER, CASES };
+    const int64_t at = 55000 * GOOD_MS;
+    const struct call_id call = {(uint64_t)GOOD_PUB.v << 56 | 0x700};
+
+    for (unsigned c = 0; c < CASES; c++) {
+        good_run_make();
+        good_legs[good.legs_n++] = (struct history_leg){.device = {7},
+                                                        .call = call,
+                                                        .begin_us = at,
+                                                        .answer_us = at,
+                                                        .end_us = at + 2000 * GOOD_MS,
+                                                        .gap_us = 2000 * GOOD_MS};
+
+        struct event *e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 6000 * GOOD_MS);
+        e->device.v = 3;
+        e->peer = GOOD_PUB;
+        if (c != NO_FAULT) {
+            good_run_fault(EVENT_FAULT, GOOD_PUB, "hang", at - 5000 * GOOD_MS);
+            good_run_fault(EVENT_HEAL, GOOD_PUB, "hang", at - 3000 * GOOD_MS);
+        }
+        good_run_event(EVENT_DEVICE_LOST, GOOD_FLEET, at - 4000 * GOOD_MS)->device.v = 3;
+        if (c == FOUND_ANOTHER) {
+            e = good_run_event(EVENT_REGISTERED, GOOD_FLEET, at - 1000 * GOOD_MS);
+            e->device.v = 3;
+            e->peer = GOOD_SUB2;
+        }
+
+        e = good_run_event(EVENT_MEDIA_BEGIN, GOOD_FLEET, at);
+        e->call = call;
+        e->device.v = 7;
+        e->value = 3;
+
+        good_run_finish();
+        assert_int_equal(good_run_judged("CALL-1")->verdict,
+                         c == GAVE_UP ? VERDICT_PASS : VERDICT_FAIL);
+        history_free(&good);
+    }
+}
+
 /* The CallManager died in the middle of a conference, so the third party never joined the call. */
 TEST(test_check__call_1_allows_silence_after_an_unfinished_conference)
 {
