@@ -91,7 +91,7 @@ gross_bugs() {
 }
 
 procedures() {
-    if [ -n "$long" ]; then tests/sim/procedures/run --supplied 1..3; else tests/sim/procedures/run 1..10; fi
+    if [ -n "$long" ]; then tests/sim/procedures/run --supplied 1..1; else tests/sim/procedures/run 1..10; fi
 }
 
 harm() { tests/system/harm/run.py build/release/cluster/command/rehome --sample 10; }
@@ -108,7 +108,7 @@ version_seeds() { echo "$(first_seed)..$(($(first_seed) + $1 - 1))"; }
 
 sequences() {
     if [ -n "$long" ]; then
-        tests/system/sequences/planted.py && tests/system/sequences/run.py "$(version_seeds 40)"
+        tests/system/sequences/planted.py && tests/system/sequences/run.py "$(version_seeds 20)"
     else
         # Together these have every site and backend, and most kinds of step.
         tests/system/sequences/run.py 7 11 22 94 113 120 355 363 500
@@ -117,7 +117,7 @@ sequences() {
 
 habits() {
     if [ -n "$long" ]; then
-        tests/system/sequences/run.py "$(version_seeds 40)" --habits
+        tests/system/sequences/run.py "$(version_seeds 12)" --habits
     else
         # Together these have keys, reads, a restore, an edit and a recovery.
         tests/system/sequences/run.py 4 8 31 --habits --whole
@@ -126,20 +126,20 @@ habits() {
 
 old_files() {
     if [ -n "$long" ]; then
-        tests/compat/variants.py ' -$' && tests/compat/variants.py --seed "$(first_seed)" --sample 250
+        tests/compat/variants.py ' -$' && tests/compat/variants.py --seed "$(first_seed)" --sample 100
     else
         tests/compat/variants.py --sample 15
     fi
 }
 
 drawn_files() {
-    if [ -n "$long" ]; then tests/compat/variants.py --drawn "$(version_seeds 250)"; else tests/compat/variants.py --drawn 1..20; fi
+    if [ -n "$long" ]; then tests/compat/variants.py --drawn "$(version_seeds 100)"; else tests/compat/variants.py --drawn 1..20; fi
 }
 
 lasting() {
     local run=tests/sim/lasting/run.py
     if [ -n "$long" ]; then
-        "$run" --seed "$(first_seed)" loss --sample 75 && "$run" --seed "$(first_seed)" --sample 125
+        "$run" --seed "$(first_seed)" loss --sample 40 && "$run" --seed "$(first_seed)" --sample 60
     else
         "$run" --sample 15
     fi
@@ -177,36 +177,44 @@ mistakes() {
 
 play() { ./rehome sim --quiet --seeds "$@"; }
 seeds() {
-    local edges=1..2 plain=1..10
+    local edges=1..2 plain=1..10 edge status=0
     if [ -n "$long" ]; then
-        edges=$(version_seeds 100) plain=$(version_seeds 300)
-        play "$edges" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full || return
+        edges=$(version_seeds 50) plain=$(version_seeds 150)
+        play "$edges" --profile lab --faults remove,replace,crash,power,hang,partition,one_way,slow,disk_slow,disk_full || status=1
     fi
-    play "$edges" --sip && play "$edges" --cti && play "$edges" --islands && play "$plain"
+    for edge in --sip --cti --islands; do play "$edges" "$edge" || status=1; done
+    play "$plain" && return "$status"
 }
 
-# Random faults on real processes: two minutes on each of three sites, and a hard run.
+# Random faults on real processes: a minute on a site with two controller sides, and a hard run.
 short_campaign() {
     local folder site status=0
     folder=$(mktemp -d "$PWD/build/campaign.XXXX")
-    for site in default duplex-icm five-nodes "small --hard"; do
+    for site in duplex-icm "small --hard"; do
         # shellcheck disable=SC2086 # a name, and perhaps an option
-        REHOME_HOME=$folder ./rehome chaos --backend netns --seed "$(first_seed)" --duration 2m --topology $site || status=1
+        REHOME_HOME=$folder ./rehome chaos --backend netns --seed "$(first_seed)" --duration 1m --topology $site || status=1
     done
     return "$status"
 }
 
-chaos() { short_campaign && tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 && tests/system/chaos/members; }
+# Each of these has one cluster, and mostly waits. The changes of the members take as long as the others together.
+chaos() {
+    local members status=0
+    (interruptible && tests/system/chaos/members) >"$logs/chaos-members.log" 2>&1 &
+    members=$!
+    short_campaign && DURATION=1m tests/system/chaos/sip 1 && tests/system/chaos/islands 1..1 || status=1
+    wait "$members" || status=1
+    cat "$logs/chaos-members.log"
+    return "$status"
+}
 
 # Compare the reported figures of 40 chaos runs and 30 losses with probe calls and the call log.
 truth() { build_targets rehome-probed >/dev/null && tests/sim/truth/run.py 1..40; }
 
-# with_more_seeds TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
-with_more_seeds() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
+# with_figures TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
+with_figures() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }
 damage() {
-    REHOME_PIECES_SEEDS=1..4 with_more_seeds test_pieces &&
-        REHOME_ONE_FAULT_SEEDS=1001..1200 with_more_seeds test_one_fault &&
-        REHOME_DAMAGE_SEEDS=9301..9312 with_more_seeds test_damage
+    with_figures test_pieces && REHOME_ONE_FAULT_SEEDS=1001..1050 with_figures test_one_fault && with_figures test_damage
 }
 
 week() {

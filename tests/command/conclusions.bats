@@ -27,7 +27,7 @@ sheet() { tr -d '\n' <"$(jq -r .page "$json")" | sed 's/.*<main>//; s/<div class
     python3 -B tests/sim/impact/properties.py 1..9
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "the same holds for many more sites, and with Cisco's timers" {
     python3 -B tests/sim/impact/properties.py 10..60
     python3 -B tests/sim/impact/properties.py 61..66 --profile srnd

@@ -37,7 +37,7 @@ refused() {
     [ "$output" = "13 exercises with 3 seeds each, 0 wrong" ]
 }
 
-# bats test_tags=computes,long
+# bats test_tags=computes,long,longest
 @test "exercise: the answers hold for 100 seeds" {
     run -0 "$EXERCISES/run" 100
     [ "$output" = "13 exercises with 100 seeds each, 0 wrong" ]
@@ -49,7 +49,7 @@ refused() {
     [ "$output" = "30 drawn exercises, 0 wrong" ]
 }
 
-# bats test_tags=computes,long
+# bats test_tags=computes,long,longest
 @test "exercise: so do 500 more" {
     run -0 "$EXERCISES/draw.py" 31 530
 }

@@ -29,7 +29,7 @@ folder_of() { echo "$cluster/proc/$1"; }
     play 0 "of sub1 is not from this cluster's history" sub1=later icmb=older
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "so it does in more cases" {
     make_history
     play 69 "no majority" pub=older sub1=older sub2=older

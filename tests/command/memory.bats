@@ -100,7 +100,7 @@ looks() {
     in_pieces "$out"
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "chaos, the ledger, the largest trim and down, on real processes" {
     rehome_daemons
     procs=$REHOME_HOME/clusters/default/proc

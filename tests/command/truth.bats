@@ -22,7 +22,7 @@ by_hand() {
     by_hand outages quiet wiped trimmed-loss trimmed-outage
 }
 
-# bats test_tags=long
+# bats test_tags=long,longest
 @test "all views agree in random walks by hand" {
     by_hand 1..20
 }

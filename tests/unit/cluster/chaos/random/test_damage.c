@@ -2,7 +2,7 @@
  * judged again. Half of the runs are judged with the slack of real clocks, half of the damage is
  * done during a fault, and some runs are trimmed before or after it.
  *
- * REHOME_DAMAGE_SEEDS=A..B plays other seeds, as `./check damage` does.
+ * REHOME_DAMAGE_SEEDS=A..B plays other seeds.
  * REHOME_DAMAGE_ONLY="TCD-1, media pauses" chooses kinds by their check or their name. */
 #include "tests/unit/cluster/chaos/random/cut_run.h"
 #include "tests/unit/cluster/chaos/random/damage.h"
