@@ -45,6 +45,7 @@ rehome_library(sim
         audit/audit_voice.c
         audit/audit_watch.c
         sim_bug.c
+        sim_bug_plant.c
         sim_bytes.c
         sim_clock.c
         sim_disk.c

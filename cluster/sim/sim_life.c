@@ -1,6 +1,6 @@
 #include "cluster/sim/sim_life.h"
 
-#include "cluster/sim/sim_bug.h"
+#include "cluster/sim/sim_bug_plant.h"
 #include "cluster/sim/sim_era.h"
 #include "cluster/sim/sim_pages.h"
 #include "cluster/sim/sim_raft.h"
@@ -247,7 +247,8 @@ void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_i
                            const uint8_t *bytes, size_t len)
 {
     /* The simulated process ends instead of the simulator. */
-    if (l->options.counts_old_terms && sim_bug_is_fatal(&l->node->member.replica, bytes, len)) {
+    if (l->options.counts_old_terms &&
+        sim_bug_plant_is_fatal(&l->node->member.replica, bytes, len)) {
         l->node->ended = true;
         return;
     }

@@ -3,6 +3,7 @@
 #ifndef CLUSTER_SIM_SIM_RAFT_OPTIONS_H
 #define CLUSTER_SIM_SIM_RAFT_OPTIONS_H
 
+#include "cluster/sim/sim_bug.h"
 #include "node/base/time.h"
 
 #include <stdint.h>
@@ -14,6 +15,7 @@ struct sim_raft_options {
     uint32_t batch;          /* unconfirmed entries that a leader sends; 0: libraft's default */
     bool hurries_members;    /* the steps of a change of the members follow one another closely */
     bool counts_old_terms;   /* the planted bug of sim_bug */
+    enum sim_bug bug;        /* the rule that is off */
     const bool *timers_held; /* borrowed; may be NULL (replica_timers_held) */
     uint64_t timer_seed;     /* varies the election timeouts, and nothing else */
     struct sim_era *era;     /* of the last recovery; sim_world sets it, and it may be NULL */
