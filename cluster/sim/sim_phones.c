@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_phones.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -284,7 +285,8 @@ bool sim_phones_judge(const struct sim_phones *all, const struct history *h,
 
     const struct sim_ua_counts n = sim_phones_counted(all);
     check_report(ret, check_verdict(ret, due, 0),
-                 "%u of %u SIP phones were due at the end, and served; they talked %llu times", due,
-                 all->n, (unsigned long long)n.talked);
+                 "%u of %llu %s due at the end, and served; they talked %llu %s", due,
+                 COUNTED(all->n, "SIP phone was", "SIP phones were"),
+                 COUNTED(n.talked, "time", "times"));
     return true;
 }

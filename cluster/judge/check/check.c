@@ -1,5 +1,6 @@
 #include "cluster/judge/check/check.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
@@ -200,11 +201,10 @@ static size_t check_recording(const struct history *h, struct check_result *resu
 
     *result = (struct check_result){
         .id = CHECK_RECORD, .title = "The recording is complete", .must = true, .blind = true};
-    check_report(
-        result, VERDICT_INCONCLUSIVE,
-        "events are missing at %u places, and %u lines of the call logs of fleets: a disk was "
-        "full, or a machine lost its power",
-        h->gaps, h->lines_gone);
+    check_report(result, VERDICT_INCONCLUSIVE,
+                 "events are missing at %llu %s, and %llu %s of the call logs of fleets: a disk "
+                 "was full, or a machine lost its power",
+                 COUNTED(h->gaps, "place", "places"), COUNTED(h->lines_gone, "line", "lines"));
     return 1;
 }
 
@@ -223,9 +223,9 @@ static void doubt_thin_pass(struct check_result *result)
     if (result->verdict == VERDICT_PASS && cases_mostly_excused(cases) &&
         !judges_only_calm(result)) {
         check_report(result, VERDICT_INCONCLUSIVE,
-                     "only %llu of %llu cases could be judged; the main reason: %s",
+                     "only %llu of %llu %s could be judged; the main reason: %s",
                      (unsigned long long)cases->judged,
-                     (unsigned long long)(cases->judged + cases_excused(cases)),
+                     COUNTED(cases->judged + cases_excused(cases), "case", "cases"),
                      cases_main_reason(cases)->why);
     }
 }

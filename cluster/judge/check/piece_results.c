@@ -1,5 +1,7 @@
 #include "cluster/judge/check/piece_results.h"
 
+#include "cluster/judge/check/history/counted.h"
+
 #include <string.h>
 
 /* The index of the result with this id; `n` if there is none. */
@@ -45,8 +47,8 @@ void piece_results_add(struct check_result findings[CHECK_FINDINGS_MAX], size_t 
 
 void piece_results_report_pass(struct check_result *result)
 {
-    check_report(result, VERDICT_PASS, "%llu cases in all pieces of the run, and no violation",
-                 (unsigned long long)result->cases.judged);
+    check_report(result, VERDICT_PASS, "%llu %s in all pieces of the run, and no violation",
+                 COUNTED(result->cases.judged, "case", "cases"));
 }
 
 size_t piece_results_recall(const struct check_result *finding, struct check_result *results,

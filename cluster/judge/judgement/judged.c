@@ -1,5 +1,6 @@
 #include "cluster/judge/judgement/judged.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/figures/effects_due.h"
 #include "cluster/judge/figures/fault_words.h"
@@ -161,8 +162,8 @@ static void judge_clients(const struct clients *all, struct check_result *r)
     if (all->sessions == 0) {
         check_report(r, VERDICT_FAIL, "client_back_ms: no client opened a session");
     } else if (all->stranded > 0) {
-        check_report(r, VERDICT_FAIL, "client_back_ms: %u of %u clients never came back",
-                     all->stranded, all->n);
+        check_report(r, VERDICT_FAIL, "client_back_ms: %u of %llu %s never came back",
+                     all->stranded, COUNTED(all->n, "client", "clients"));
     }
 }
 

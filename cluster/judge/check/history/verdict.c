@@ -9,59 +9,6 @@ const char *check_verdict_text(enum verdict verdict)
     return words[verdict];
 }
 
-static bool is_word(const char *text, size_t len, const char *word)
-{
-    return len == strlen(word) && strncmp(text, word, len) == 0;
-}
-
-/* Make the verb at the start of `text` singular, if it is a known plural. */
-static void make_verb_singular(char *text)
-{
-    static const char *const verbs[][2] = {{"were", "was"}, {"are", "is"}, {"have", "has"}};
-    size_t end = strcspn(text, " ,;:");
-
-    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
-        if (is_word(text, end, verbs[i][0])) {
-            size_t n = strlen(verbs[i][1]);
-            memcpy(text, verbs[i][1], n);
-            memmove(text + n, text + end, strlen(text + end) + 1);
-            return;
-        }
-    }
-}
-
-/* Turn "1 calls were routed" into "1 call was routed". Judges write their sentences in the plural,
- * with the verb right after the noun. */
-static void fix_singulars(char *text)
-{
-    bool at_word_start = true;
-    for (char *c = text; *c != '\0'; at_word_start = *c++ == ' ') {
-        if (!at_word_start || strncmp(c, "1 ", 2) != 0) {
-            continue;
-        }
-
-        /* A short word ("ms"), or one that ends in "ss" or "us", is not a plural. */
-        char *noun = c + 2;
-        size_t len = strcspn(noun, " ,;:");
-        if (len < 4 || noun[len - 1] != 's' || strchr("su", noun[len - 2]) != NULL) {
-            continue;
-        }
-
-        size_t kept = len - 1;
-        if (strncmp(noun + len - 3, "ies", 3) == 0) {
-            kept = len - 2;
-            noun[kept - 1] = 'y';
-        }
-        memmove(noun + kept, noun + len, strlen(noun + len) + 1);
-
-        char *verb = noun + kept;
-        if (*verb == ' ') {
-            verb++;
-        }
-        make_verb_singular(verb);
-    }
-}
-
 void check_report(struct check_result *result, enum verdict verdict, const char *format, ...)
 {
     va_list args;
@@ -69,7 +16,6 @@ void check_report(struct check_result *result, enum verdict verdict, const char 
     vsnprintf(result->observed, sizeof result->observed, format, args);
     va_end(args);
 
-    fix_singulars(result->observed);
     result->verdict = verdict;
     result->stood_still = false;
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/sip_history.h"
@@ -464,16 +465,15 @@ void check_agent_1(const struct history *h, struct check_result *ret)
     ret->example = t.example;
     if (t.to_nobody + t.causeless > 0) {
         check_fail(ret,
-                   "%llu of %llu calls went to an agent without a phone; %llu of %llu logouts had "
-                   "no cause",
-                   (unsigned long long)t.to_nobody, (unsigned long long)t.routed,
-                   (unsigned long long)t.causeless, (unsigned long long)t.logouts);
+                   "%llu of %llu %s went to an agent without a phone; "
+                   "%llu of %llu %s had no cause",
+                   (unsigned long long)t.to_nobody, COUNTED(t.routed, "call", "calls"),
+                   (unsigned long long)t.causeless, COUNTED(t.logouts, "logout", "logouts"));
         return;
     }
 
-    check_report(
-        ret, check_verdict_of(t.routed, 0),
-        "%llu calls routed, none to an agent whose phone was known to be lost; %llu logouts with "
-        "50003, none known to lack a cause",
-        (unsigned long long)t.routed, (unsigned long long)t.logouts);
+    check_report(ret, check_verdict_of(t.routed, 0),
+                 "%llu %s routed, none to an agent whose phone was known to be lost; "
+                 "%llu %s with 50003, none known to lack a cause",
+                 COUNTED(t.routed, "call", "calls"), COUNTED(t.logouts, "logout", "logouts"));
 }

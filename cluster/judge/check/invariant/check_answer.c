@@ -3,6 +3,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -270,17 +271,17 @@ void check_answer_agt_2(const struct history *h, struct check_result *ret)
     ret->cases = t.cases;
     ret->example = t.example;
     if (t.lost + t.still_ready + t.rung > 0) {
-        check_fail(
-            ret,
-            "%llu callers were lost to an agent's phone that took no call; %llu agents stayed "
-            "ready after a call that they did not take; %llu phones rang in a preserved call",
-            (unsigned long long)t.lost, (unsigned long long)t.still_ready,
-            (unsigned long long)t.rung);
+        check_fail(ret,
+                   "%llu %s lost to an agent's phone that took no call; "
+                   "%llu %s stayed ready after a call that they did not take; "
+                   "%llu %s rang in a preserved call",
+                   COUNTED(t.lost, "caller was", "callers were"),
+                   COUNTED(t.still_ready, "agent", "agents"), COUNTED(t.rung, "phone", "phones"));
         return;
     }
 
     check_report(ret, check_verdict_of(t.cases.judged, 0),
-                 "%llu returns of a caller to the queue; %llu calls during which an agent's "
-                 "SIP phone registered again, and was not rung",
-                 (unsigned long long)t.returned, (unsigned long long)t.preserved);
+                 "%llu %s of a caller to the queue; "
+                 "%llu %s during which an agent's SIP phone registered again, and was not rung",
+                 COUNTED(t.returned, "return", "returns"), COUNTED(t.preserved, "call", "calls"));
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/standstill.h"
@@ -405,26 +406,25 @@ void check_call_1(const struct history *h, struct check_result *ret)
 
     if (t.bad == 0 && without_room > 0) {
         ret->blind = true;
-        check_report(
-            ret, VERDICT_INCONCLUSIVE,
-            "the fleet had no room for the media of %llu parties; move some to a second fleet",
-            (unsigned long long)without_room);
+        check_report(ret, VERDICT_INCONCLUSIVE,
+                     "the fleet had no room for the media of %llu %s; move some to a second fleet",
+                     COUNTED(without_room, "party", "parties"));
         return;
     }
     if (t.bad == 0 && t.starved > 0) {
         ret->blind = true;
         check_report(ret, VERDICT_INCONCLUSIVE,
-                     "%llu of %llu talks had a gap, but the fleet's kernel dropped %llu datagrams; "
+                     "%llu of %llu %s had a gap, but the fleet's kernel dropped %llu %s; "
                      "raise net.core.rmem_max, or make fewer calls",
-                     (unsigned long long)t.starved, (unsigned long long)t.judged,
-                     (unsigned long long)dropped);
+                     (unsigned long long)t.starved, COUNTED(t.judged, "talk", "talks"),
+                     COUNTED(dropped, "datagram", "datagrams"));
         return;
     }
     if (t.bad > 0 && t.worst != NULL) {
         ret->example = (struct check_example){
             .at_us = t.first->begin_us, .device = t.first->device, .call = t.first->call};
-        check_report(ret, VERDICT_FAIL, "%llu of %llu talks had a gap; the longest, %lld ms, at %s",
-                     (unsigned long long)t.bad, (unsigned long long)t.judged,
+        check_report(ret, VERDICT_FAIL, "%llu of %llu %s had a gap; the longest, %lld ms, at %s",
+                     (unsigned long long)t.bad, COUNTED(t.judged, "talk", "talks"),
                      (long long)(t.longest_us / 1000),
                      t.worst->number[0] != '\0' ? t.worst->number : "a gateway");
         return;
@@ -439,13 +439,12 @@ void check_call_1(const struct history *h, struct check_result *ret)
 
     if (t.cases.judged == 0 && sip_talks > 0) {
         check_report(ret, VERDICT_INCONCLUSIVE,
-                     "%llu talks of SIP devices, whose media rehome cannot measure",
-                     (unsigned long long)sip_talks);
+                     "%llu %s of SIP devices, whose media rehome cannot measure",
+                     COUNTED(sip_talks, "talk", "talks"));
         return;
     }
-    check_report(ret, check_verdict(ret, t.cases.judged, 0),
-                 "%llu talks, the longest gap %lld ms%s", (unsigned long long)t.cases.judged,
-                 (long long)(t.longest_us / 1000), still);
+    check_report(ret, check_verdict(ret, t.cases.judged, 0), "%llu %s, the longest gap %lld ms%s",
+                 COUNTED(t.cases.judged, "talk", "talks"), (long long)(t.longest_us / 1000), still);
 }
 
 static bool is_feature(enum leg state)
@@ -489,12 +488,14 @@ void check_call_2(const struct history *h, struct check_result *ret)
 
     if (bad > 0) {
         ret->cases.judged = preserved;
-        check_report(ret, VERDICT_FAIL, "%llu features worked in %llu preserved calls",
-                     (unsigned long long)bad, (unsigned long long)preserved);
+        check_report(ret, VERDICT_FAIL, "%llu %s worked in %llu %s",
+                     COUNTED(bad, "feature", "features"),
+                     COUNTED(preserved, "preserved call", "preserved calls"));
         return;
     }
 
     check_report(ret, check_verdict(ret, preserved, 0),
-                 "%llu preserved legs, %llu button presses refused with a reason, none done",
-                 (unsigned long long)preserved, (unsigned long long)refused);
+                 "%llu %s, %llu %s refused with a reason, none done",
+                 COUNTED(preserved, "preserved leg", "preserved legs"),
+                 COUNTED(refused, "button press", "button presses"));
 }

@@ -6,6 +6,7 @@
  * dropped has none, and so cannot fail the run. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/check_sent.h"
 #include "cluster/judge/check/invariant/client_facts.h"
@@ -357,18 +358,17 @@ static void report(const struct judge *j, struct check_result *ret)
     }
 
     char text[CHECK_OBSERVED_LEN / 2];
-    snprintf(text, sizeof text,
-             "%llu states of agents, %llu calls and %llu sets of variables were sent as they were, "
-             "in %llu sessions",
-             (unsigned long long)sent.states, (unsigned long long)sent.calls,
-             (unsigned long long)sent.variables, (unsigned long long)sent.sessions);
+    snprintf(
+        text, sizeof text,
+        "%llu %s of agents, %llu %s and %llu %s of variables were sent as they were, in %llu %s",
+        COUNTED(sent.states, "state", "states"), COUNTED(sent.calls, "call", "calls"),
+        COUNTED(sent.variables, "set", "sets"), COUNTED(sent.sessions, "session", "sessions"));
 
     if (topology_has_own_clients(j->h->topology)) {
-        check_report(
-            ret, check_verdict_of(j->checkpoints, 0),
-            "%s; at %llu checkpoints, rehome's own clients knew %llu states and %llu calls", text,
-            (unsigned long long)j->checkpoints, (unsigned long long)j->states,
-            (unsigned long long)j->calls);
+        check_report(ret, check_verdict_of(j->checkpoints, 0),
+                     "%s; at %llu %s, rehome's own clients knew %llu %s and %llu %s", text,
+                     COUNTED(j->checkpoints, "checkpoint", "checkpoints"),
+                     COUNTED(j->states, "state", "states"), COUNTED(j->calls, "call", "calls"));
     } else if (sent.states + sent.calls + sent.variables > 0) {
         check_report(ret, VERDICT_PASS, "%s", text);
     } else {

@@ -3,6 +3,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -408,19 +409,22 @@ void check_content_tcd_4(const struct history *h, struct check_result *ret)
     const enum verdict verdict = check_verdict(ret, c.right, wrong);
     ret->example = c.example;
     if (wrong == 0) {
-        check_report(ret, verdict, "%llu records agree with the fleet's log",
-                     (unsigned long long)c.right);
+        check_report(ret, verdict, "%llu %s with the fleet's log",
+                     COUNTED(c.right, "record agrees", "records agree"));
         return;
     }
 
-    check_fail(
-        ret,
-        "%llu records have a wrong caller; %llu records have a wrong dialled number; %llu "
-        "records have a wrong agent; %llu records have wrong times; %llu records have lost "
-        "the wrap-up data; %llu records have a wrong disposition; %llu records hide that their "
-        "call was routed; %llu RouterCallKeys went to a second caller",
-        (unsigned long long)c.callers, (unsigned long long)c.numbers, (unsigned long long)c.agents,
-        (unsigned long long)c.times, (unsigned long long)c.wrapups,
-        (unsigned long long)c.dispositions, (unsigned long long)c.unrouted,
-        (unsigned long long)c.shared);
+    check_fail(ret,
+               "%llu %s a wrong caller; %llu %s a wrong dialled number; "
+               "%llu %s a wrong agent; %llu %s wrong times; %llu %s lost the wrap-up data; "
+               "%llu %s a wrong disposition; %llu %s call was routed; "
+               "%llu %s went to a second caller",
+               COUNTED(c.callers, "record has", "records have"),
+               COUNTED(c.numbers, "record has", "records have"),
+               COUNTED(c.agents, "record has", "records have"),
+               COUNTED(c.times, "record has", "records have"),
+               COUNTED(c.wrapups, "record has", "records have"),
+               COUNTED(c.dispositions, "record has", "records have"),
+               COUNTED(c.unrouted, "record hides that its", "records hide that their"),
+               COUNTED(c.shared, "RouterCallKey", "RouterCallKeys"));
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -123,16 +124,17 @@ void check_cti_1(const struct history *h, struct check_result *ret)
     if (backward + skipped + miscounted > 0) {
         ret->cases.judged = applied;
         check_fail(ret,
-                   "%llu times an event was applied again; %llu gaps were skipped; %llu times the "
-                   "number of the last event was not the number of those applied",
-                   (unsigned long long)backward, (unsigned long long)skipped,
-                   (unsigned long long)miscounted);
+                   "%llu %s an event was applied again; %llu %s skipped; "
+                   "%llu %s the number of the last event was not the number of those applied",
+                   COUNTED(backward, "time", "times"), COUNTED(skipped, "gap was", "gaps were"),
+                   COUNTED(miscounted, "time", "times"));
         return;
     }
 
     check_report(ret, check_verdict(ret, applied, 0),
-                 "%llu events of %zu providers applied in order; %llu gaps, none skipped",
-                 (unsigned long long)applied, n, (unsigned long long)gaps);
+                 "%llu %s of %llu %s applied in order; %llu %s, none skipped",
+                 COUNTED(applied, "event", "events"), COUNTED(n, "provider", "providers"),
+                 COUNTED(gaps, "gap", "gaps"));
 }
 
 void check_cti_2(const struct history *h, struct check_result *ret)
@@ -166,6 +168,6 @@ void check_cti_2(const struct history *h, struct check_result *ret)
         return;
     }
 
-    check_report(ret, check_verdict(ret, opened, 0),
-                 "%llu providers opened, each at its own CTI Manager", (unsigned long long)opened);
+    check_report(ret, check_verdict(ret, opened, 0), "%llu %s opened, each at its own CTI Manager",
+                 COUNTED(opened, "provider", "providers"));
 }

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
@@ -496,8 +497,9 @@ static const char *why_none_moved(const struct tally *moved, const char *from)
 static void describe_sip(const struct sip_history_moves *sip, char *ret, size_t size)
 {
     if (sip->lost > 0) {
-        snprintf(ret, size, "; %u of %u SIP phones came back within %lld ms, by their own timers",
-                 (unsigned)sip->back, (unsigned)sip->lost, (long long)(sip->slowest_us / MS));
+        snprintf(ret, size, "; %u of %llu %s came back within %lld ms, by their own timers",
+                 (unsigned)sip->back, COUNTED(sip->lost, "SIP phone", "SIP phones"),
+                 (long long)(sip->slowest_us / MS));
     }
 }
 
@@ -531,15 +533,16 @@ void check_home_1(const struct history *h, struct check_result *ret)
     char end[CHECK_OBSERVED_LEN / 4] = "";
     if (moved.expected > 0) {
         snprintf(left, sizeof left,
-                 "%llu of %llu devices of %s moved, within %lld ms of the fault or their call",
-                 (unsigned long long)moved.moved, (unsigned long long)moved.expected, from,
-                 (long long)(moved.slowest / MS));
+                 "%llu of %llu %s of %s moved, within %lld ms of the fault or their call",
+                 (unsigned long long)moved.moved, COUNTED(moved.expected, "device", "devices"),
+                 from, (long long)(moved.slowest / MS));
     } else {
         snprintf(left, sizeof left, "%s%s", why_none_moved(&moved, from), from);
     }
     if (home.expected > 0) {
         snprintf(end, sizeof end, "; %u of %u %s%s at the end", (unsigned)home.moved,
-                 (unsigned)home.expected, moved.expected > 0 ? "" : "devices ",
+                 (unsigned)home.expected,
+                 moved.expected > 0 ? "" : plural_of(home.expected, "device ", "devices "),
                  home.at_backup ? "in place" : "at home");
     }
     if (bad > 0) {
@@ -552,12 +555,13 @@ void check_home_1(const struct history *h, struct check_result *ret)
     cases_add(&ret->cases, &home.cases);
     check_report(ret, check_verdict(ret, moved.moved + home.moved, bad), "%s%s%s", left, end,
                  foreign);
-    check_if_failed(
-        ret,
-        "%llu of %llu devices of %s did not move in time; %llu of %llu devices were not at home at "
-        "the end",
-        (unsigned long long)(moved.expected - moved.moved), (unsigned long long)moved.expected,
-        from, (unsigned long long)(home.expected - home.moved), (unsigned long long)home.expected);
+    check_if_failed(ret,
+                    "%llu of %llu %s of %s did not move in time; "
+                    "%llu of %llu %s not at home at the end",
+                    (unsigned long long)(moved.expected - moved.moved),
+                    COUNTED(moved.expected, "device", "devices"), from,
+                    (unsigned long long)(home.expected - home.moved),
+                    COUNTED(home.expected, "device was", "devices were"));
 }
 
 /* The longest time that a device takes to detect a silent CallManager. */
@@ -692,13 +696,13 @@ void check_home_2(const struct history *h, struct check_result *ret)
         ret->cases.judged = all.moves;
         ret->example = all.example;
         check_fail(ret,
-                   "%llu times a device left a healthy CallManager; %llu times a device went home "
-                   "before the watch was over",
-                   (unsigned long long)all.causeless, (unsigned long long)all.early);
+                   "%llu %s a device left a healthy CallManager; "
+                   "%llu %s a device went home before the watch was over",
+                   COUNTED(all.causeless, "time", "times"), COUNTED(all.early, "time", "times"));
         return;
     }
 
     check_report(ret, check_verdict(ret, all.moves, 0),
-                 "%llu moves, each away from a failed CallManager or home",
-                 (unsigned long long)all.moves);
+                 "%llu %s, each away from a failed CallManager or home",
+                 COUNTED(all.moves, "move", "moves"));
 }

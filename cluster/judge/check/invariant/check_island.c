@@ -2,6 +2,7 @@
 
 #include "cluster/judge/check/history/awake.h"
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/island_claims.h"
@@ -104,8 +105,8 @@ static void report_example(const struct history *h, const struct tally *t, const
     const struct meeting *m = &t->example;
     ret->example = (struct check_example){.at_us = began(m), .device = m->device};
     char device[CHECK_DEVICE_LEN];
-    check_fail(ret, "%llu times %s, for example %s at %s and %s", (unsigned long long)t->bad, what,
-               check_device_text(h, m->device, device),
+    check_fail(ret, "%llu %s %s, for example %s at %s and %s", COUNTED(t->bad, "time", "times"),
+               what, check_device_text(h, m->device, device),
                topology_name(h->topology, m->claims[0]->node),
                topology_name(h->topology, m->claims[1]->node));
 }
@@ -150,8 +151,8 @@ void check_island_1(const struct history *h, struct check_result *ret)
         return;
     }
     check_report(ret, check_verdict_of(claims, 0),
-                 "%llu claims, %llu of them provisional; no two connected nodes kept one device",
-                 (unsigned long long)claims, (unsigned long long)provisional);
+                 "%llu %s, %llu of them provisional; no two connected nodes kept one device",
+                 COUNTED(claims, "claim", "claims"), (unsigned long long)provisional);
 }
 
 /* ---- ISL-2 ---- */
@@ -226,16 +227,15 @@ void check_island_2(const struct history *h, struct check_result *ret)
         cases_excuse(&ret->cases, h->devices_n - agree - late, cases_reason(EXCUSE_RUN_ENDED));
     }
     if (late > 0) {
-        check_fail(
-            ret,
-            "for %u devices the registry did not show the node that serves them within %lld ms",
-            late, (long long)(bound / 1000));
+        check_fail(ret,
+                   "for %llu %s the registry did not show the node that serves them within %lld ms",
+                   COUNTED(late, "device", "devices"), (long long)(bound / 1000));
         return;
     }
     check_report(ret, check_verdict_of(agree, 0),
-                 "the registry shows %u of %u devices as the nodes serve them, at most %lld ms "
-                 "after the last fault or move",
-                 agree, h->devices_n, (long long)(slowest / 1000));
+                 "the registry shows %u of %llu %s as the nodes serve them, at most %lld ms after "
+                 "the last fault or move",
+                 agree, COUNTED(h->devices_n, "device", "devices"), (long long)(slowest / 1000));
 }
 
 /* ---- ISL-3 ---- */
@@ -347,8 +347,8 @@ void check_island_3(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE, "no device was on two nodes when they met");
         return;
     }
-    check_report(ret, VERDICT_PASS,
-                 "%llu times a device was on two nodes that had been cut off from each other, and "
-                 "was reset",
-                 (unsigned long long)duplicates);
+    check_report(
+        ret, VERDICT_PASS,
+        "%llu %s a device was on two nodes that had been cut off from each other, and was reset",
+        COUNTED(duplicates, "time", "times"));
 }

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
@@ -388,9 +389,11 @@ void check_live_1(const struct history *h, struct check_result *ret)
     if (!well) {
         ret->example = (struct check_example){.at_us = h->end_us, .device = unserved};
         check_fail(ret,
-                   "%llu devices had no CallManager at the end; %u numbers could not be dialled at "
-                   "the end; %u pairs of PG sides had no active side at the end; %s",
-                   (unsigned long long)without, silent, passive,
+                   "%llu %s had no CallManager at the end; "
+                   "%llu %s could not be dialled at the end; "
+                   "%llu %s of PG sides had no active side at the end; %s",
+                   COUNTED(without, "device", "devices"), COUNTED(silent, "number", "numbers"),
+                   COUNTED(passive, "pair", "pairs"),
                    leader ? "" : "there was no Raft leader at the end");
         return;
     }

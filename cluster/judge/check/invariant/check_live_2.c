@@ -4,6 +4,7 @@
 
 #include "cluster/judge/check/history/actual_service.h"
 #include "cluster/judge/check/history/agent_readiness.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
@@ -313,12 +314,12 @@ void check_live_2(const struct history *h, struct check_result *ret)
 
     if (verdict == VERDICT_FAIL) {
         check_fail(ret,
-                   "%llu times a device could not call; %llu times a desktop had no PG side; %llu "
-                   "times a gateway or number served none of its callers; healthy servers had been "
-                   "within reach for %lld ms",
-                   (unsigned long long)l.unserved[USER_DEVICE],
-                   (unsigned long long)l.unserved[USER_DESKTOP],
-                   (unsigned long long)l.unserved[USER_CALLER], bound_ms);
+                   "%llu %s a device could not call; %llu %s a desktop had no PG side; "
+                   "%llu %s a gateway or number served none of its callers; "
+                   "healthy servers had been within reach for %lld ms",
+                   COUNTED(l.unserved[USER_DEVICE], "time", "times"),
+                   COUNTED(l.unserved[USER_DESKTOP], "time", "times"),
+                   COUNTED(l.unserved[USER_CALLER], "time", "times"), bound_ms);
     } else if (verdict == VERDICT_PASS) {
         check_report(ret, verdict, "all that could be served was, once a fault had lasted %lld ms",
                      bound_ms);

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -149,17 +150,16 @@ void check_mds_1(const struct history *h, struct check_result *ret)
                      "events are missing, so a side's paths are unknown");
     } else if (tally.bad > 0) {
         ret->example = (struct check_example){.at_us = tally.at_us, .proc = tally.side};
-        check_report(
-            ret, VERDICT_FAIL,
-            "%llu times a side served alone without the majority, for example %s after %lld "
-            "s, with paths from %u of %u PG %s",
-            (unsigned long long)tally.bad, topology_name(t, tally.side),
-            (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
-            check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
+        check_report(ret, VERDICT_FAIL,
+                     "%llu %s a side served alone without the majority, for example %s after %lld "
+                     "s, with paths from %u of %u PG %s",
+                     COUNTED(tally.bad, "time", "times"), topology_name(t, tally.side),
+                     (long long)((tally.at_us - h->begin_us) / 1000000), tally.reached,
+                     check_mds_devices(t, NULL), t->policies.pg_counts_once ? "pairs" : "sides");
     } else {
         check_report(ret, check_verdict(ret, tally.changes, 0),
-                     "%llu changes of state; %llu times a side served alone, never without the "
-                     "majority",
-                     (unsigned long long)tally.changes, (unsigned long long)tally.alone);
+                     "%llu %s of state; %llu %s a side served alone, never without the majority",
+                     COUNTED(tally.changes, "change", "changes"),
+                     COUNTED(tally.alone, "time", "times"));
     }
 }

@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/ledger/expect.h"
 #include "proto/msg.h"
 
@@ -76,11 +77,12 @@ void check_pg_1(const struct history *h, struct check_result *ret)
 
     if (bad > 0) {
         ret->cases.judged = n;
-        check_report(ret, VERDICT_FAIL, "%llu times two sides were active under one epoch",
-                     (unsigned long long)bad);
+        check_report(ret, VERDICT_FAIL, "%llu %s two sides were active under one epoch",
+                     COUNTED(bad, "time", "times"));
         return;
     }
-    check_report(ret, check_verdict(ret, n, 0), "%u epochs, one active side each", n);
+    check_report(ret, check_verdict(ret, n, 0), "%llu %s, one active side each",
+                 COUNTED(n, "epoch", "epochs"));
 }
 
 static bool is_up(const struct history *h, struct proc_id one, struct proc_id other, enum link link,
@@ -365,14 +367,13 @@ void check_pg_2(const struct history *h, struct check_result *ret)
     cases_excuse(&ret->cases, late, "a side that had a fault acted briefly under an old epoch");
     if (bad > 0) {
         ret->cases.judged = switches;
-        check_report(ret, VERDICT_FAIL, "%llu of %llu changes of the active side had no cause",
-                     (unsigned long long)bad, (unsigned long long)(switches + late));
+        check_report(ret, VERDICT_FAIL, "%llu of %llu %s of the active side had no cause",
+                     (unsigned long long)bad, COUNTED(switches + late, "change", "changes"));
         return;
     }
 
     check_report(ret, check_verdict(ret, switches, 0),
-                 "%llu changes of the active side, each because it failed or was told to; %llu "
-                 "starts of a side "
-                 "afterwards changed nothing",
-                 (unsigned long long)switches, (unsigned long long)came_back);
+                 "%llu %s of the active side, each because it failed or was told to; "
+                 "%llu %s of a side afterwards changed nothing",
+                 COUNTED(switches, "change", "changes"), COUNTED(came_back, "start", "starts"));
 }

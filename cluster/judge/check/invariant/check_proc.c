@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/outages.h"
 #include "node/base/minmax.h"
@@ -44,18 +45,18 @@ void check_proc_1(const struct history *h, struct check_result *ret)
 
     if (first != NULL) {
         ret->example = (struct check_example){.at_us = first->from, .proc = first->proc};
-        check_report(
-            ret, VERDICT_FAIL,
-            "%u times a process ended unexpectedly, first %s after %lld s: another tool, the "
-            "kernel, or a crash; its log may say more",
-            died, topology_name(h->topology, first->proc),
-            (long long)(max(first->from - h->begin_us, 0) / 1000000));
+        check_report(ret, VERDICT_FAIL,
+                     "%llu %s a process ended unexpectedly, first %s after %lld s: another tool, "
+                     "the kernel, or a crash; "
+                     "its log may say more",
+                     COUNTED(died, "time", "times"), topology_name(h->topology, first->proc),
+                     (long long)(max(first->from - h->begin_us, 0) / 1000000));
         return;
     }
 
-    check_report(ret, check_verdict_of(starts, 0),
-                 "%llu starts, no unexpected exit; %u unexpected hangs%s%s",
-                 (unsigned long long)starts, hung,
+    check_report(ret, check_verdict_of(starts, 0), "%llu %s, no unexpected exit; %llu %s%s%s",
+                 COUNTED(starts, "start", "starts"),
+                 COUNTED(hung, "unexpected hang", "unexpected hangs"),
                  powered_off > 0 ? "; a machine was turned off from outside" : "",
                  outages_wiped(h) != 0 ? "; a disk was lost" : "");
 }

@@ -4,6 +4,7 @@
 
 #include "cluster/judge/check/history/agent_readiness.h"
 #include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
@@ -254,13 +255,14 @@ void check_queue_agt_3(const struct history *h, struct check_result *ret)
     ret->example = q.example;
     if (verdict == VERDICT_FAIL) {
         check_fail(ret,
-                   "%llu callers were kept waiting beside a free agent, or were overtaken; %llu "
-                   "times an idle agent did not become ready; the cluster was calm",
-                   (unsigned long long)q.passed_over, (unsigned long long)q.stuck);
+                   "%llu %s kept waiting beside a free agent, or were overtaken; "
+                   "%llu %s an idle agent did not become ready; the cluster was calm",
+                   COUNTED(q.passed_over, "caller was", "callers were"),
+                   COUNTED(q.stuck, "time", "times"));
         return;
     }
-    check_report(ret, verdict,
-                 "while the cluster was calm, %llu callers reached an agent, and %llu times an "
-                 "agent became ready",
-                 (unsigned long long)q.served, (unsigned long long)q.ready);
+    check_report(
+        ret, verdict,
+        "while the cluster was calm, %llu %s reached an agent, and %llu %s an agent became ready",
+        COUNTED(q.served, "caller", "callers"), COUNTED(q.ready, "time", "times"));
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/raft_safety.h"
 #include "node/base/event_values.h"
@@ -85,12 +86,11 @@ void check_raft_1(const struct history *h, struct check_result *ret)
     if (twice > 0) {
         check_report(ret, VERDICT_FAIL, "two leaders in term %lld", (long long)where);
     } else {
-        check_report(
-            ret, check_verdict_of(terms, not_leading),
-            "%llu terms with a leader, one each; %llu times a node served that did not lead",
-            (unsigned long long)terms, (unsigned long long)not_leading);
-        check_if_failed(ret, "%llu times a node served that did not lead",
-                        (unsigned long long)not_leading);
+        check_report(ret, check_verdict_of(terms, not_leading),
+                     "%llu %s with a leader, one each; %llu %s a node served that did not lead",
+                     COUNTED(terms, "term", "terms"), COUNTED(not_leading, "time", "times"));
+        check_if_failed(ret, "%llu %s a node served that did not lead",
+                        COUNTED(not_leading, "time", "times"));
     }
 }
 
@@ -172,15 +172,14 @@ void check_raft_2(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(
-        ret, check_verdict_of(terms, term_back + index_back),
-        "%llu reports of a term, of which %llu went back; %llu of an applied index, of which "
-        "%llu went back",
-        (unsigned long long)terms, (unsigned long long)term_back, (unsigned long long)indices,
-        (unsigned long long)index_back);
-    check_if_failed(
-        ret, "%llu times a node's term went back; %llu times a node's applied index went back",
-        (unsigned long long)term_back, (unsigned long long)index_back);
+    check_report(ret, check_verdict_of(terms, term_back + index_back),
+                 "%llu %s of a term, of which %llu went back; "
+                 "%llu of an applied index, of which %llu went back",
+                 COUNTED(terms, "report", "reports"), (unsigned long long)term_back,
+                 (unsigned long long)indices, (unsigned long long)index_back);
+    check_if_failed(ret,
+                    "%llu %s a node's term went back; %llu %s a node's applied index went back",
+                    COUNTED(term_back, "time", "times"), COUNTED(index_back, "time", "times"));
 }
 
 struct reached {
@@ -209,12 +208,13 @@ static bool report_old_leader(const struct history *h, struct check_result *ret)
             if (e->kind == EVENT_RAFT_SERVING &&
                 event_raft_serving_applied(e) < event_raft_era_index(era)) {
                 ret->example = check_example_of(e);
-                check_report(
-                    ret, VERDICT_FAIL,
-                    "%s served in term %lld with %lld entries applied, in an era that is "
-                    "over: a recovery had begun one at entry %lld",
-                    topology_name(h->topology, e->proc), (long long)event_raft_serving_term(e),
-                    (long long)event_raft_serving_applied(e), (long long)event_raft_era_index(era));
+                check_report(ret, VERDICT_FAIL,
+                             "%s served in term %lld with %llu %s applied, in an era that is over: "
+                             "a recovery had begun one at entry %lld",
+                             topology_name(h->topology, e->proc),
+                             (long long)event_raft_serving_term(e),
+                             COUNTED(event_raft_serving_applied(e), "entry", "entries"),
+                             (long long)event_raft_era_index(era));
                 return true;
             }
         }
@@ -263,9 +263,9 @@ void check_raft_3(const struct history *h, struct check_result *ret)
     if (bad > 0) {
         check_report(
             ret, VERDICT_FAIL,
-            "%s served in term %lld with %lld entries applied, although %lld were committed",
+            "%s served in term %lld with %llu %s applied, although %lld were committed",
             topology_name(h->topology, first->proc), (long long)event_raft_serving_term(first),
-            (long long)event_raft_serving_applied(first), (long long)lacks);
+            COUNTED(event_raft_serving_applied(first), "entry", "entries"), (long long)lacks);
     } else if (judged == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no leader began to serve after something was applied");
@@ -276,9 +276,9 @@ void check_raft_3(const struct history *h, struct check_result *ret)
             "%s; apart from that, each leader began to serve with everything that was applied",
             found.loss);
     } else {
-        check_report(ret, VERDICT_PASS,
-                     "%llu leaders began to serve, each with everything that was applied before "
-                     "the next",
-                     (unsigned long long)judged);
+        check_report(
+            ret, VERDICT_PASS,
+            "%llu %s began to serve, each with everything that was applied before the next",
+            COUNTED(judged, "leader", "leaders"));
     }
 }

@@ -6,6 +6,7 @@
  * rule is broken. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
@@ -202,7 +203,7 @@ void check_raft_stored_4(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE,
                      "no commit was logged with what the voters had stored");
     } else {
-        check_report(ret, VERDICT_PASS, "%llu commits, each on the disks of a majority",
-                     (unsigned long long)ret->cases.judged);
+        check_report(ret, VERDICT_PASS, "%llu %s, each on the disks of a majority",
+                     COUNTED(ret->cases.judged, "commit", "commits"));
     }
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/eras.h"
 #include "cluster/judge/check/history/island_claims.h"
 #include "cluster/judge/check/history/outages.h"
@@ -255,16 +256,15 @@ void check_reg_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE, "no registration was acknowledged");
     } else if (acks.lost + undone > 0) {
         ret->example = acks.example;
-        check_fail(ret,
-                   "%llu registrations were acknowledged without being in the registry; %llu "
-                   "registrations were undone",
-                   (unsigned long long)acks.lost, (unsigned long long)undone);
+        check_fail(ret, "%llu %s acknowledged without being in the registry; %llu %s undone",
+                   COUNTED(acks.lost, "registration was", "registrations were"),
+                   COUNTED(undone, "registration was", "registrations were"));
     } else if (agreement.wrong > 0) {
         check_report(ret, VERDICT_FAIL, "%s (%llu in all)", agreement.first,
                      (unsigned long long)agreement.wrong);
     } else {
-        check_report(ret, VERDICT_PASS, "%llu registrations acknowledged, none lost%s",
-                     (unsigned long long)acks.all,
+        check_report(ret, VERDICT_PASS, "%llu %s acknowledged, none lost%s",
+                     COUNTED(acks.all, "registration", "registrations"),
                      eras_next(h, NULL) != NULL ? " within an era; a new era ends all earlier ones"
                                                 : "");
     }
@@ -394,10 +394,10 @@ static void check_claimed_work(const struct history *h, struct check_result *ret
     }
 
     check_report(ret, check_verdict(ret, acks + presses, 0),
-                 "%llu acknowledgements and %llu button presses, each under the node's own claim, "
-                 "which in an "
-                 "island takes the place of the lease",
-                 (unsigned long long)acks, (unsigned long long)presses);
+                 "%llu %s and %llu %s, each under the node's own claim, which in an island takes "
+                 "the place of the lease",
+                 COUNTED(acks, "acknowledgement", "acknowledgements"),
+                 COUNTED(presses, "button press", "button presses"));
 }
 
 void check_reg_2(const struct history *h, struct check_result *ret)
@@ -421,15 +421,15 @@ void check_reg_2(const struct history *h, struct check_result *ret)
         ret->example = f.example;
         ret->cases.judged = f.acks + f.presses;
         check_fail(ret,
-                   "%llu times a node acted under an old epoch; %llu times a node took new work "
-                   "without a lease",
-                   (unsigned long long)f.old_epoch, (unsigned long long)f.unleased);
+                   "%llu %s a node acted under an old epoch; "
+                   "%llu %s a node took new work without a lease",
+                   COUNTED(f.old_epoch, "time", "times"), COUNTED(f.unleased, "time", "times"));
     } else {
-        check_report(
-            ret, check_verdict(ret, f.acks + f.presses, 0),
-            "%llu acknowledgements and %llu button presses, each under the newest epoch; no "
-            "registration or dialled call began without a lease",
-            (unsigned long long)f.acks, (unsigned long long)f.presses);
+        check_report(ret, check_verdict(ret, f.acks + f.presses, 0),
+                     "%llu %s and %llu %s, each under the newest epoch; "
+                     "no registration or dialled call began without a lease",
+                     COUNTED(f.acks, "acknowledgement", "acknowledgements"),
+                     COUNTED(f.presses, "button press", "button presses"));
     }
 }
 
@@ -490,13 +490,14 @@ void check_reg_4(const struct history *h, struct check_result *ret)
         ret->example = check_example_of(found);
         check_report(
             ret, VERDICT_FAIL,
-            "%llu of %llu hashes differ, first at index %lld: %s has %016llx, but %s has %016llx",
-            (unsigned long long)different, (unsigned long long)compared,
-            (long long)event_state_hash_index(found), topology_name(h->topology, due->proc),
-            (unsigned long long)event_state_hash_hash(due), topology_name(h->topology, found->proc),
+            "%llu of %llu %s %s, first at index %lld: %s has %016llx, but %s has %016llx",
+            (unsigned long long)different, COUNTED(compared, "hash", "hashes"),
+            plural_of(different, "differs", "differ"), (long long)event_state_hash_index(found),
+            topology_name(h->topology, due->proc), (unsigned long long)event_state_hash_hash(due),
+            topology_name(h->topology, found->proc),
             (unsigned long long)event_state_hash_hash(found));
         return;
     }
-    check_report(ret, verdict, "%llu hashes compared between replicas, all equal",
-                 (unsigned long long)compared);
+    check_report(ret, verdict, "%llu %s compared between replicas, all equal",
+                 COUNTED(compared, "hash", "hashes"));
 }

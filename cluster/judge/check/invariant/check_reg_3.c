@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/outages.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/operations.h"
@@ -180,9 +181,9 @@ static void report(const struct history *h, const struct operations *l, const st
     const struct writes_findings *w = &f->writes;
     char writes[128] = "";
     if (w->reads > w->unjudged) {
-        snprintf(writes, sizeof writes,
-                 "; so are %llu writes and %llu reads of forwards and settings",
-                 (unsigned long long)w->acknowledged, (unsigned long long)(w->reads - w->unjudged));
+        snprintf(writes, sizeof writes, "; so are %llu %s and %llu %s of forwards and settings",
+                 COUNTED(w->acknowledged, "write", "writes"),
+                 COUNTED(w->reads - w->unjudged, "read", "reads"));
     }
 
     if (f->wrong > 0) {
@@ -192,9 +193,10 @@ static void report(const struct history *h, const struct operations *l, const st
 
         char device[CHECK_DEVICE_LEN];
         check_fail(ret,
-                   "no order explains the answers about %llu devices, for example %s, %s %s under "
-                   "epoch %u at %+.3f s",
-                   (unsigned long long)f->wrong, check_device_text(h, ret->example.device, device),
+                   "no order explains the answers about %llu %s, for example %s, %s %s under epoch "
+                   "%u at %+.3f s",
+                   COUNTED(f->wrong, "device", "devices"),
+                   check_device_text(h, ret->example.device, device),
                    op->kind == LINEAR_LOOKUP ? "found at" : "registered with",
                    proc_id_some(op->node) ? topology_name(h->topology, op->node) : "nobody",
                    op->epoch, (double)(op->answer - h->begin_us) / 1e6);
@@ -205,9 +207,9 @@ static void report(const struct history *h, const struct operations *l, const st
         check_report(ret, VERDICT_FAIL, "%s", w->violation);
     } else if (raft_only(h->topology)) {
         check_report(ret, check_verdict_of(w->reads - w->unjudged, 0),
-                     "%llu linearizable reads and %llu writes are in one order",
-                     (unsigned long long)(w->reads - w->unjudged),
-                     (unsigned long long)w->acknowledged);
+                     "%llu %s and %llu %s are in one order",
+                     COUNTED(w->reads - w->unjudged, "linearizable read", "linearizable reads"),
+                     COUNTED(w->acknowledged, "write", "writes"));
     } else if (f->lookups == 0 && w->reads == 0) {
         check_report(ret, VERDICT_INCONCLUSIVE, "there were no linearizable lookups: %s",
                      why_no_lookups(h->topology));
@@ -215,15 +217,14 @@ static void report(const struct history *h, const struct operations *l, const st
         ret->blind = true;
         check_report(
             ret, VERDICT_INCONCLUSIVE,
-            "too many requests went unanswered to judge %llu of %llu devices that were looked up",
-            (unsigned long long)f->beyond, (unsigned long long)f->devices);
+            "too many requests went unanswered to judge %llu of %llu %s that were looked up",
+            (unsigned long long)f->beyond, COUNTED(f->devices, "device", "devices"));
     } else {
-        check_report(
-            ret, VERDICT_PASS,
-            "%llu lookups through %llu nodes and %llu registrations of %llu devices, in one "
-            "order%s%s",
-            (unsigned long long)f->lookups, (unsigned long long)nodes,
-            (unsigned long long)f->registrations, (unsigned long long)f->devices, margin, writes);
+        check_report(ret, VERDICT_PASS,
+                     "%llu %s through %llu %s and %llu %s of %llu %s, in one order%s%s",
+                     COUNTED(f->lookups, "lookup", "lookups"), COUNTED(nodes, "node", "nodes"),
+                     COUNTED(f->registrations, "registration", "registrations"),
+                     COUNTED(f->devices, "device", "devices"), margin, writes);
     }
 }
 

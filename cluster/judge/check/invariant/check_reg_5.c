@@ -1,6 +1,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/connectivity.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/outages.h"
@@ -239,23 +240,25 @@ static void report(const struct history *h, const struct findings *f, struct che
             .at_us = f->first.until, .proc = f->first.node, .device = f->first.device};
         char device[CHECK_DEVICE_LEN];
         check_fail(ret,
-                   "%llu devices were gone, and stayed in the registry; for example %s, which was "
-                   "still listed at %s after %lld ms",
-                   (unsigned long long)f->stayed, check_device_text(h, f->first.device, device),
+                   "%llu %s gone, and stayed in the registry; "
+                   "for example %s, which was still listed at %s after %lld ms",
+                   COUNTED(f->stayed, "device was", "devices were"),
+                   check_device_text(h, f->first.device, device),
                    topology_name(h->topology, f->first.node),
                    (long long)((f->first.until - f->first.from) / 1000));
     } else if (f->late != NULL) {
         ret->example = check_example_of(f->late);
         char device[CHECK_DEVICE_LEN];
         check_fail(ret,
-                   "%llu sessions outlived the registration; for example %s kept %s for %lld ms "
-                   "after its own replica had dropped it",
-                   (unsigned long long)f->outlived, topology_name(h->topology, f->late->proc),
+                   "%llu %s outlived the registration; "
+                   "for example %s kept %s for %lld ms after its own replica had dropped it",
+                   COUNTED(f->outlived, "session", "sessions"),
+                   topology_name(h->topology, f->late->proc),
                    check_device_text(h, f->late->device, device), (long long)(f->late_us / 1000));
     } else if (ret->cases.judged + cases_excused(&ret->cases) > 0) {
-        check_report(ret, verdict,
-                     "%llu abandoned registrations and %llu outdated sessions ended in time",
-                     (unsigned long long)f->left, (unsigned long long)f->ended);
+        check_report(ret, verdict, "%llu %s and %llu %s ended in time",
+                     COUNTED(f->left, "abandoned registration", "abandoned registrations"),
+                     COUNTED(f->ended, "outdated session", "outdated sessions"));
     } else {
         check_report(ret, VERDICT_DOES_NOT_APPLY, "no device left its node");
     }

@@ -8,6 +8,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/calm.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/design.h"
@@ -254,7 +255,8 @@ void check_requests_live_3(const struct history *h, struct check_result *ret)
     calm_free(&calm);
 
     check_report(ret, check_verdict(ret, ret->cases.judged - bad, bad),
-                 "%llu writes and reads in calm periods, each with an answer",
-                 (unsigned long long)ret->cases.judged);
-    check_if_failed(ret, "%llu requests were not served in a calm period", (unsigned long long)bad);
+                 "%llu %s in calm periods, each with an answer",
+                 COUNTED(ret->cases.judged, "write or read", "writes and reads"));
+    check_if_failed(ret, "%llu %s not served in a calm period",
+                    COUNTED(bad, "request was", "requests were"));
 }

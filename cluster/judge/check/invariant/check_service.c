@@ -3,6 +3,7 @@
  * record. */
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/dial.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
@@ -135,18 +136,20 @@ void check_service_call_4(const struct history *h, struct check_result *ret)
     ret->example = s.example;
 
     if (bad > 0) {
-        check_fail(
-            ret,
-            "%llu calls did not reach the dialled number; %llu legs lacked audio; %llu acts "
-            "lacked an effect; %llu changes had no cause; the cluster was calm",
-            (unsigned long long)s.bad[SERVICE_CALLS], (unsigned long long)s.bad[SERVICE_AUDIO],
-            (unsigned long long)s.bad[SERVICE_ACTS], (unsigned long long)s.bad[SERVICE_CHANGES]);
+        check_fail(ret,
+                   "%llu %s did not reach the dialled number; %llu %s lacked audio; "
+                   "%llu %s lacked an effect; %llu %s had no cause; the cluster was calm",
+                   COUNTED(s.bad[SERVICE_CALLS], "call", "calls"),
+                   COUNTED(s.bad[SERVICE_AUDIO], "leg", "legs"),
+                   COUNTED(s.bad[SERVICE_ACTS], "act", "acts"),
+                   COUNTED(s.bad[SERVICE_CHANGES], "change", "changes"));
         return;
     }
-    check_report(
-        ret, verdict,
-        "while the cluster was calm, %llu calls reached their number, %llu legs had "
-        "audio, %llu acts had their effect, and %llu changes had a cause",
-        (unsigned long long)s.good[SERVICE_CALLS], (unsigned long long)s.good[SERVICE_AUDIO],
-        (unsigned long long)s.good[SERVICE_ACTS], (unsigned long long)s.good[SERVICE_CHANGES]);
+    check_report(ret, verdict,
+                 "while the cluster was calm, %llu %s reached their number, %llu %s had audio, "
+                 "%llu %s had their effect, and %llu %s had a cause",
+                 COUNTED(s.good[SERVICE_CALLS], "call", "calls"),
+                 COUNTED(s.good[SERVICE_AUDIO], "leg", "legs"),
+                 COUNTED(s.good[SERVICE_ACTS], "act", "acts"),
+                 COUNTED(s.good[SERVICE_CHANGES], "change", "changes"));
 }

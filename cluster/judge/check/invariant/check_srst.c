@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
@@ -127,14 +128,14 @@ void check_srst_1(const struct history *h, struct check_result *ret)
         check_report(ret, VERDICT_INCONCLUSIVE, "events are missing, so a phone's way is unknown");
     } else if (w->bad > 0) {
         ret->example = w->example;
-        check_report(ret, VERDICT_FAIL, "%llu violations; for example, phone %s %s",
-                     (unsigned long long)w->bad,
+        check_report(ret, VERDICT_FAIL, "%llu %s; for example, phone %s %s",
+                     COUNTED(w->bad, "violation", "violations"),
                      topology_device_number(h->topology, w->example.device), w->why);
     } else {
         check_report(ret, check_verdict_of(w->entered, 0),
-                     "%llu moves to a branch router, %llu calls there, %llu returns",
-                     (unsigned long long)w->entered, (unsigned long long)w->calls,
-                     (unsigned long long)w->left);
+                     "%llu %s to a branch router, %llu %s there, %llu %s",
+                     COUNTED(w->entered, "move", "moves"), COUNTED(w->calls, "call", "calls"),
+                     COUNTED(w->left, "return", "returns"));
     }
 
     free(w->phones);

@@ -3,6 +3,7 @@
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/consultation.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/revision.h"
 #include "cluster/judge/check/history/sip_history.h"
@@ -152,8 +153,8 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
 
     const enum verdict verdict = check_verdict(ret, t.kept, t.dropped);
     if (t.first_dropped == NULL) {
-        check_report(ret, verdict, "%llu legs lost their node in a talk, and none was dropped",
-                     (unsigned long long)t.kept);
+        check_report(ret, verdict, "%llu %s lost their node in a talk, and none was dropped",
+                     COUNTED(t.kept, "leg", "legs"));
         return;
     }
 
@@ -161,7 +162,6 @@ void check_survival_call_3(const struct history *h, struct check_result *ret)
                                           .device = t.first_dropped->device,
                                           .call = t.first_dropped->call};
     check_report(ret, verdict,
-                 "%llu legs were dropped in a talk, although no party was in set-up or in a "
-                 "consultation",
-                 (unsigned long long)t.dropped);
+                 "%llu %s dropped in a talk, although no party was in set-up or in a consultation",
+                 COUNTED(t.dropped, "leg was", "legs were"));
 }

@@ -1,5 +1,6 @@
 #include "cluster/judge/check/invariant/judges.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/check/ledger/stored_rows.h"
@@ -44,17 +45,17 @@ void check_tcd_1(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict_of(l->calls, bad),
-                 "%llu legs: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
+                 "%llu %s: %llu ok, %llu truncated, %llu split, %llu unseen, %llu lost, %llu "
                  "duplicate, %llu unexplained",
-                 (unsigned long long)l->calls, (unsigned long long)n[LEDGER_OK],
+                 COUNTED(l->calls, "leg", "legs"), (unsigned long long)n[LEDGER_OK],
                  (unsigned long long)n[LEDGER_TRUNCATED], (unsigned long long)n[LEDGER_SPLIT],
                  (unsigned long long)n[LEDGER_UNSEEN], (unsigned long long)n[LEDGER_LOST],
                  (unsigned long long)n[LEDGER_DUPLICATE],
                  (unsigned long long)n[LEDGER_UNEXPLAINED]);
-    check_if_failed(ret,
-                    "%llu records are lost; %llu records are duplicated; %llu records are wrong",
-                    (unsigned long long)n[LEDGER_LOST], (unsigned long long)n[LEDGER_DUPLICATE],
-                    (unsigned long long)n[LEDGER_UNEXPLAINED]);
+    check_if_failed(ret, "%llu %s lost; %llu %s duplicated; %llu %s wrong",
+                    COUNTED(n[LEDGER_LOST], "record is", "records are"),
+                    COUNTED(n[LEDGER_DUPLICATE], "record is", "records are"),
+                    COUNTED(n[LEDGER_UNEXPLAINED], "record is", "records are"));
 }
 
 static uint32_t loggers_of(const struct history *h)
@@ -103,14 +104,13 @@ void check_tcd_2(const struct history *h, struct check_result *ret)
 
     if (changed + all.twice + all.gone_n > 0) {
         check_fail(ret,
-                   "%llu records vanished; %llu records changed; %llu records got an id twice; see "
-                   "RecoveryKey %lld",
-                   (unsigned long long)all.gone_n, (unsigned long long)changed,
-                   (unsigned long long)all.twice, (long long)example_key);
+                   "%llu %s vanished; %llu %s changed; %llu %s got an id twice; "
+                   "see RecoveryKey %lld",
+                   COUNTED(all.gone_n, "record", "records"), COUNTED(changed, "record", "records"),
+                   COUNTED(all.twice, "record", "records"), (long long)example_key);
     } else {
-        check_report(ret, check_verdict_of(compared, 0),
-                     "%llu rows are unchanged since they were stored",
-                     (unsigned long long)compared);
+        check_report(ret, check_verdict_of(compared, 0), "%llu %s unchanged since they were stored",
+                     COUNTED(compared, "row is", "rows are"));
     }
     stored_rows_free(&all);
 }
@@ -219,13 +219,13 @@ void check_tcd_3(const struct history *h, struct check_result *ret)
     if (c.missing + c.different > 0) {
         ret->example = c.example;
         check_fail(ret,
-                   "%llu records are in one database only; %llu records are different in the two; "
+                   "%llu %s in one database only; %llu %s different in the two; "
                    "see RecoveryKey %lld",
-                   (unsigned long long)c.missing, (unsigned long long)c.different,
-                   (long long)c.example_key);
+                   COUNTED(c.missing, "record is", "records are"),
+                   COUNTED(c.different, "record is", "records are"), (long long)c.example_key);
         return;
     }
 
-    check_report(ret, check_verdict_of(c.alike, 0), "%llu records are identical in both databases",
-                 (unsigned long long)c.alike);
+    check_report(ret, check_verdict_of(c.alike, 0), "%llu %s identical in both databases",
+                 COUNTED(c.alike, "record is", "records are"));
 }

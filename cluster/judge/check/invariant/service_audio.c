@@ -2,6 +2,7 @@
  * gaps of a stream, but not whether there is one, or how much of it arrives. */
 #include "cluster/judge/check/invariant/service.h"
 
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/invariant/acts.h"
@@ -167,8 +168,9 @@ static void judge_streams(struct service_judge *s, const struct event *end)
         (all.total_us - all.n * idle_us) / interval_us * TOLERANCE_AUDIO_PERCENT / 100;
 
     if (all.received < least) {
-        service_fail(s, SERVICE_AUDIO, end, "a leg should get about %lld datagrams, but got %lld",
-                     (long long)(all.total_us / interval_us), (long long)all.received);
+        service_fail(s, SERVICE_AUDIO, end, "a leg should get about %llu %s, but got %lld",
+                     COUNTED(all.total_us / interval_us, "datagram", "datagrams"),
+                     (long long)all.received);
     } else {
         s->cases.judged++;
     }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/promise/incident.h"
@@ -191,13 +192,14 @@ void promise_agents_out(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, out, due - out + calls),
-                 "%llu of %llu agents logged out with 50003, %llu calls for them meanwhile",
-                 (unsigned long long)out, (unsigned long long)due, (unsigned long long)calls);
+                 "%llu of %llu %s logged out with 50003, %llu %s for them meanwhile",
+                 (unsigned long long)out, COUNTED(due, "agent", "agents"),
+                 COUNTED(calls, "call", "calls"));
     check_if_failed(ret,
-                    "%llu of %llu agents were not logged out with 50003; %llu calls went to an "
-                    "agent without a phone",
-                    (unsigned long long)(due - out), (unsigned long long)due,
-                    (unsigned long long)calls);
+                    "%llu of %llu %s not logged out with 50003; "
+                    "%llu %s went to an agent without a phone",
+                    (unsigned long long)(due - out), COUNTED(due, "agent was", "agents were"),
+                    COUNTED(calls, "call", "calls"));
     ret->cases.judged = due;
 }
 
@@ -269,8 +271,8 @@ void promise_agents_back(const struct history *h, struct check_result *ret)
     check_report(ret, check_share(ret, back > early ? back : 0, due - back),
                  "%llu of %llu logged in again and can work, %llu have time left",
                  (unsigned long long)back, (unsigned long long)due, (unsigned long long)early);
-    check_if_failed(ret, "%llu of %llu agents did not get back to work",
-                    (unsigned long long)(due - back), (unsigned long long)due);
+    check_if_failed(ret, "%llu of %llu %s did not get back to work",
+                    (unsigned long long)(due - back), COUNTED(due, "agent", "agents"));
     ret->cases.judged = due;
     cases_excuse(&ret->cases, early, cases_reason(EXCUSE_RUN_ENDED));
 }
@@ -296,8 +298,8 @@ void promise_agents_others(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, due - out, out),
-                 "%llu of %llu agents of other subscribers stayed logged in",
-                 (unsigned long long)(due - out), (unsigned long long)due);
+                 "%llu of %llu %s of other subscribers stayed logged in",
+                 (unsigned long long)(due - out), COUNTED(due, "agent", "agents"));
 }
 
 void promise_agents_none_out(const struct history *h, struct check_result *ret)
@@ -316,8 +318,8 @@ void promise_agents_none_out(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_share(ret, due - out, out), "%llu of %llu agents logged out with 50003",
-                 (unsigned long long)out, (unsigned long long)due);
+    check_report(ret, check_share(ret, due - out, out), "%llu of %llu %s logged out with 50003",
+                 (unsigned long long)out, COUNTED(due, "agent", "agents"));
 }
 
 /* An agent's state at the fault. `idle` is the state to return to after a call: the last of ready
@@ -482,11 +484,11 @@ void promise_agents_states(const struct history *h, struct check_result *ret)
     bool tried = ready != 0 && resting != 0;
     check_report(
         ret, check_verdict(ret, tried ? ready + resting + busy : 0, other),
-        "%llu available agents stayed so, %llu not ready, %llu returned to their state after "
-        "a call or wrap-up; %llu did not",
-        (unsigned long long)ready, (unsigned long long)resting, (unsigned long long)busy,
-        (unsigned long long)other);
-    check_if_failed(ret, "%llu agents did not keep the state from before the failure",
-                    (unsigned long long)other);
+        "%llu %s stayed so, %llu not ready, %llu returned to their state after a call or wrap-up; "
+        "%llu did not",
+        COUNTED(ready, "available agent", "available agents"), (unsigned long long)resting,
+        (unsigned long long)busy, (unsigned long long)other);
+    check_if_failed(ret, "%llu %s did not keep the state from before the failure",
+                    COUNTED(other, "agent", "agents"));
     ret->cases.judged = ready + resting + busy + other;
 }

@@ -1,4 +1,5 @@
 /* Promises about what becomes of the calls that are up at the fault. */
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/incident_leg.h"
@@ -45,10 +46,10 @@ void promise_calls_stay(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, stayed, early),
-                 "%llu phones stayed unregistered for the rest of their call, %llu did not",
-                 (unsigned long long)stayed, (unsigned long long)early);
-    check_if_failed(ret, "%llu phones did not stay unregistered for the rest of the call",
-                    (unsigned long long)early);
+                 "%llu %s stayed unregistered for the rest of their call, %llu did not",
+                 COUNTED(stayed, "phone", "phones"), (unsigned long long)early);
+    check_if_failed(ret, "%llu %s did not stay unregistered for the rest of the call",
+                    COUNTED(early, "phone", "phones"));
 }
 
 /* Whether the leg's media timed out because the other party had hung up, which no CallManager could
@@ -103,16 +104,17 @@ void promise_calls_media(const struct history *h, struct check_result *ret)
 
     if (broken_off(h, early) > 0) {
         check_report(ret, check_share(ret, kept - bad, bad + early),
-                     "%llu calls ended after the failure, sooner than their people would hang up",
-                     (unsigned long long)early);
+                     "%llu %s ended after the failure, sooner than their people would hang up",
+                     COUNTED(early, "call", "calls"));
         return;
     }
 
     check_report(ret, check_share(ret, kept - bad, bad),
-                 "%llu preserved legs, %llu of them silent for too long, the longest pause %lld ms",
-                 (unsigned long long)kept, (unsigned long long)bad, (long long)(longest / MS));
-    check_if_failed(ret, "%llu legs were silent for too long, for up to %lld ms",
-                    (unsigned long long)bad, (long long)(longest / MS));
+                 "%llu %s, %llu of them silent for too long, the longest pause %lld ms",
+                 COUNTED(kept, "preserved leg", "preserved legs"), (unsigned long long)bad,
+                 (long long)(longest / MS));
+    check_if_failed(ret, "%llu %s silent for too long, for up to %lld ms",
+                    COUNTED(bad, "leg was", "legs were"), (long long)(longest / MS));
 }
 
 /* Whether the event is a button of a phone without a CallManager, which did not refuse it. */
@@ -169,16 +171,15 @@ void promise_calls_features(const struct history *h, struct check_result *ret)
 
     if (unrefused > 0) {
         check_report(ret, check_verdict(ret, refused, unrefused),
-                     "%llu button presses in preserved calls got no refusal for that reason",
-                     (unsigned long long)unrefused);
+                     "%llu %s in preserved calls got no refusal for that reason",
+                     COUNTED(unrefused, "button press", "button presses"));
         return;
     }
 
-    check_report(
-        ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
-        "%llu button presses refused (%llu hold, %llu transfer, %llu conference); none was done",
-        (unsigned long long)refused, (unsigned long long)holds, (unsigned long long)transfers,
-        (unsigned long long)conferences);
+    check_report(ret, check_verdict(ret, refused, done.verdict == VERDICT_FAIL),
+                 "%llu %s refused (%llu hold, %llu transfer, %llu conference); none was done",
+                 COUNTED(refused, "button press", "button presses"), (unsigned long long)holds,
+                 (unsigned long long)transfers, (unsigned long long)conferences);
     check_if_failed(ret, "%s", done.observed);
 }
 
@@ -213,12 +214,13 @@ void promise_calls_after_hangup(const struct history *h, struct check_result *re
         }
     }
 
-    check_report(
-        ret, check_share(ret, back, late),
-        "%llu phones registered after their call, the slowest %lld ms after it; %llu did not",
-        (unsigned long long)back, (long long)(slowest / MS), (unsigned long long)late);
-    check_if_failed(ret, "%llu phones did not register in time after the call",
-                    (unsigned long long)late);
+    check_report(ret, check_share(ret, back, late),
+                 "%llu %s registered after their call, the slowest %lld ms after it; "
+                 "%llu did not",
+                 COUNTED(back, "phone", "phones"), (long long)(slowest / MS),
+                 (unsigned long long)late);
+    check_if_failed(ret, "%llu %s did not register in time after the call",
+                    COUNTED(late, "phone", "phones"));
 }
 
 /* Whether the leg left its setup before its device noticed the failure: its caller gave up, or its
@@ -273,17 +275,16 @@ void promise_calls_setup(const struct history *h, struct check_result *ret)
 
     if (talking > 0) {
         check_report(ret, check_share(ret, dropped, other + talking),
-                     "%llu legs were dropped as if in setup, although answered and in no transfer",
-                     (unsigned long long)talking);
+                     "%llu %s dropped as if in setup, although answered and in no transfer",
+                     COUNTED(talking, "leg was", "legs were"));
         return;
     }
 
-    check_report(
-        ret, check_share(ret, dropped, other),
-        "%llu legs in setup or in mid-transfer dropped and logged as dropped, %llu did not",
-        (unsigned long long)dropped, (unsigned long long)other);
-    check_if_failed(ret, "%llu legs were in setup or in mid-transfer, and not logged as dropped",
-                    (unsigned long long)other);
+    check_report(ret, check_share(ret, dropped, other),
+                 "%llu %s in setup or in mid-transfer dropped and logged as dropped, %llu did not",
+                 COUNTED(dropped, "leg", "legs"), (unsigned long long)other);
+    check_if_failed(ret, "%llu %s in setup or in mid-transfer, and not logged as dropped",
+                    COUNTED(other, "leg was", "legs were"));
 }
 
 /* Whether the leg was connected when the fault began. */
@@ -448,10 +449,10 @@ void promise_calls_go_on(const struct history *h, struct check_result *ret)
     check_call_1(h, &media);
     bool pause = media.verdict == VERDICT_FAIL;
     check_report(ret, check_verdict(ret, kept, bad + pause),
-                 "%llu connected legs went on with their CallManager; no media paused",
-                 (unsigned long long)kept);
-    check_if_failed(ret, "%llu legs were connected, and did not go on; %s", (unsigned long long)bad,
-                    pause ? media.observed : "");
+                 "%llu %s went on with their CallManager; no media paused",
+                 COUNTED(kept, "connected leg", "connected legs"));
+    check_if_failed(ret, "%llu %s connected, and did not go on; %s",
+                    COUNTED(bad, "leg was", "legs were"), pause ? media.observed : "");
 }
 
 /* Whether a leg of this call was connected at the fault. */
@@ -494,13 +495,13 @@ void promise_calls_features_stay(const struct history *h, struct check_result *r
     }
 
     check_report(ret, check_verdict(ret, done, refused + preserved),
-                 "%llu times a call from before was put on hold or a colleague consulted; %llu "
-                 "button presses "
-                 "were refused for want of a CallManager, %llu calls lost theirs",
-                 (unsigned long long)done, (unsigned long long)refused,
-                 (unsigned long long)preserved);
+                 "%llu %s a call from before was put on hold or a colleague consulted; "
+                 "%llu %s refused for want of a CallManager, %llu %s lost theirs",
+                 COUNTED(done, "time", "times"),
+                 COUNTED(refused, "button press was", "button presses were"),
+                 COUNTED(preserved, "call", "calls"));
     check_if_failed(ret,
-                    "%llu times a button was refused for want of a CallManager; %llu calls lost "
-                    "the CallManager",
-                    (unsigned long long)refused, (unsigned long long)preserved);
+                    "%llu %s a button was refused for want of a CallManager; "
+                    "%llu %s lost the CallManager",
+                    COUNTED(refused, "time", "times"), COUNTED(preserved, "call", "calls"));
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
@@ -122,15 +123,14 @@ void promise_control_none(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_report(
-            ret, check_verdict(ret, n, active + routed),
-            "%u times without control, %lld ms; meanwhile a side was active %llu times, and "
-            "%llu calls were routed",
-            n, (long long)(without / MS), (unsigned long long)active, (unsigned long long)routed);
+        check_report(ret, check_verdict(ret, n, active + routed),
+                     "%llu %s without control, %lld ms; "
+                     "meanwhile a side was active %llu %s, and %llu %s routed",
+                     COUNTED(n, "time", "times"), (long long)(without / MS),
+                     COUNTED(active, "time", "times"), COUNTED(routed, "call was", "calls were"));
         check_if_failed(
-            ret,
-            "%llu times a side was active without control; %llu calls were routed without control",
-            (unsigned long long)active, (unsigned long long)routed);
+            ret, "%llu %s a side was active without control; %llu %s routed without control",
+            COUNTED(active, "time", "times"), COUNTED(routed, "call was", "calls were"));
     }
 }
 
@@ -169,14 +169,14 @@ void promise_control_back(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_report(
-            ret, check_verdict(ret, by_side > 0 && by_cti > 0, late),
-            "control came back %llu times with a PG side and %llu times with a CTI Manager, "
-            "after %lld ms at most; %llu times not in time",
-            (unsigned long long)by_side, (unsigned long long)by_cti, (long long)(slowest / MS),
-            (unsigned long long)late);
-        check_if_failed(ret, "%llu times control did not come back within %lld ms",
-                        (unsigned long long)late, (long long)(bound / MS));
+        check_report(ret, check_verdict(ret, by_side > 0 && by_cti > 0, late),
+                     "control came back %llu %s with a PG side and %llu %s with a CTI Manager, "
+                     "after %lld ms at most; "
+                     "%llu %s not in time",
+                     COUNTED(by_side, "time", "times"), COUNTED(by_cti, "time", "times"),
+                     (long long)(slowest / MS), COUNTED(late, "time", "times"));
+        check_if_failed(ret, "%llu %s control did not come back within %lld ms",
+                        COUNTED(late, "time", "times"), (long long)(bound / MS));
         ret->cases.judged = n;
     }
 }
@@ -212,6 +212,7 @@ void promise_control_routed(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(ret, check_verdict(ret, routed, n - routed),
-                     "calls were routed after %u of %u times without control", routed, n);
+                     "calls were routed after %u of %llu %s without control", routed,
+                     COUNTED(n, "time", "times"));
     }
 }

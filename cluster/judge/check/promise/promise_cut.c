@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -90,12 +91,13 @@ void promise_cut_noticed(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, good, late),
-                 "%u cuts of the private network, noticed by both sides after %lld ms at most; the "
-                 "bound is %lld ms, %llu times it was exceeded",
-                 c.private_n, (long long)(slowest / MS), (long long)(bound / MS),
-                 (unsigned long long)late);
-    check_if_failed(ret, "%llu of %u cuts were not noticed by both sides within %lld ms",
-                    (unsigned long long)late, c.private_n, (long long)(bound / MS));
+                 "%llu %s of the private network, noticed by both sides after %lld ms at most; "
+                 "the bound is %lld ms, %llu %s it was exceeded",
+                 COUNTED(c.private_n, "cut", "cuts"), (long long)(slowest / MS),
+                 (long long)(bound / MS), COUNTED(late, "time", "times"));
+    check_if_failed(ret, "%llu of %llu %s not noticed by both sides within %lld ms",
+                    (unsigned long long)late, COUNTED(c.private_n, "cut was", "cuts were"),
+                    (long long)(bound / MS));
 }
 
 void promise_cut_keeps(const struct history *h, struct check_result *ret)
@@ -126,9 +128,10 @@ static void judge_change(const struct history *h, const struct cuts *c,
     }
 
     check_report(ret, check_pass_if(ret, t.as_promised),
-                 "%s active %lld ms after the cut, with %lld of %llu monitors, under epoch %lld",
-                 name, (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
-                 (unsigned long long)t.monitors_due, (long long)event_pg_epoch(t.active));
+                 "%s active %lld ms after the cut, with %lld of %llu %s, under epoch %lld", name,
+                 (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
+                 COUNTED(t.monitors_due, "monitor", "monitors"),
+                 (long long)event_pg_epoch(t.active));
 }
 
 void promise_cut_heavier(const struct history *h, struct check_result *ret)
@@ -202,11 +205,12 @@ void promise_cut_one(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, grants - old, old + (one.verdict == VERDICT_FAIL)),
-                 "%llu grants, the last epoch %lld, %llu under an older one than before; %s",
-                 (unsigned long long)grants, (long long)newest, (unsigned long long)old,
+                 "%llu %s, the last epoch %lld, %llu under an older one than before; %s",
+                 COUNTED(grants, "grant", "grants"), (long long)newest, (unsigned long long)old,
                  one.observed);
-    check_if_failed(ret, "%llu grants had an older epoch than one before; %s",
-                    (unsigned long long)old, one.verdict == VERDICT_FAIL ? one.observed : "");
+    check_if_failed(ret, "%llu %s had an older epoch than one before; %s",
+                    COUNTED(old, "grant", "grants"),
+                    one.verdict == VERDICT_FAIL ? one.observed : "");
 }
 
 void promise_cut_routed(const struct history *h, struct check_result *ret)
@@ -225,10 +229,11 @@ void promise_cut_routed(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, with, c.all_n - with),
-                 "%llu calls were routed meanwhile; in %llu of %u cuts some were",
-                 (unsigned long long)calls, (unsigned long long)with, c.all_n);
-    check_if_failed(ret, "in %llu of %u cuts no call was routed",
-                    (unsigned long long)(c.all_n - with), c.all_n);
+                 "%llu %s routed meanwhile; in %llu of %llu %s some were",
+                 COUNTED(calls, "call was", "calls were"), (unsigned long long)with,
+                 COUNTED(c.all_n, "cut", "cuts"));
+    check_if_failed(ret, "in %llu of %llu %s no call was routed",
+                    (unsigned long long)(c.all_n - with), COUNTED(c.all_n, "cut", "cuts"));
 }
 
 /* When the last cut was healed. If one never was, returns FOREVER and sets the result to
@@ -292,7 +297,7 @@ void promise_cut_stays(const struct history *h, struct check_result *ret)
 
     if (since != HISTORY_FOREVER) {
         check_report(ret, check_verdict(ret, proc_id_some(active), changes),
-                     "%s is active; %llu changes since the network healed",
-                     topology_name(h->topology, active), (unsigned long long)changes);
+                     "%s is active; %llu %s since the network healed",
+                     topology_name(h->topology, active), COUNTED(changes, "change", "changes"));
     }
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
@@ -79,8 +80,9 @@ void promise_flap_noticed(const struct history *h, struct check_result *ret)
     }
 
     const uint64_t missed = f.n - f.noticed - cases_excused(&ret->cases);
-    check_report(ret, check_verdict(ret, f.noticed, missed), "%s noticed %u of %u cuts",
-                 topology_name(h->topology, f.sides.before), f.noticed, f.n);
+    check_report(ret, check_verdict(ret, f.noticed, missed), "%s noticed %u of %llu %s",
+                 topology_name(h->topology, f.sides.before), f.noticed,
+                 COUNTED(f.n, "cut", "cuts"));
 }
 
 void promise_flap_moves(const struct history *h, struct check_result *ret)
@@ -98,8 +100,8 @@ void promise_flap_moves(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_pass_if(ret, moves <= MOVES_MAX),
-                 "%u cuts; a side became active %llu times, %d at most", f.n,
-                 (unsigned long long)moves, MOVES_MAX);
+                 "%llu %s; a side became active %llu %s, %d at most", COUNTED(f.n, "cut", "cuts"),
+                 COUNTED(moves, "time", "times"), MOVES_MAX);
 }
 
 void promise_flap_taken(const struct history *h, struct check_result *ret)
@@ -119,9 +121,9 @@ void promise_flap_taken(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_pass_if(ret, t.as_promised),
-                 "%s active %lld ms after the first cut, with %lld of %llu monitors", name,
+                 "%s active %lld ms after the first cut, with %lld of %llu %s", name,
                  (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
-                 (unsigned long long)t.monitors_due);
+                 COUNTED(t.monitors_due, "monitor", "monitors"));
 }
 
 void promise_flap_routed(const struct history *h, struct check_result *ret)
@@ -135,7 +137,7 @@ void promise_flap_routed(const struct history *h, struct check_result *ret)
         promise_period_routed_at(h, (struct promise_period){f.from, f.until}, f.sides.before);
     uint64_t after = promise_period_routed_at(h, promise_period_since(f.until), f.sides.before);
     check_report(ret, check_pass_if(ret, after > 0),
-                 "%llu calls were routed while the link came and went, %llu afterwards",
-                 (unsigned long long)meanwhile, (unsigned long long)after);
+                 "%llu %s routed while the link came and went, %llu afterwards",
+                 COUNTED(meanwhile, "call was", "calls were"), (unsigned long long)after);
     check_if_failed(ret, "no call was routed after the last cut");
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_icm.h"
@@ -93,12 +94,13 @@ void promise_gone_none_routed(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(
-        ret, check_verdict(ret, asked, routed),
-        "%lld ms without a controller; %llu calls came to a dialled number, %llu were routed",
-        (long long)((g.until - g.from) / MS), (unsigned long long)asked,
-        (unsigned long long)routed);
-    check_if_failed(ret, "%llu calls were routed without a controller", (unsigned long long)routed);
+    check_report(ret, check_verdict(ret, asked, routed),
+                 "%lld ms without a controller; "
+                 "%llu %s came to a dialled number, %llu were routed",
+                 (long long)((g.until - g.from) / MS), COUNTED(asked, "call", "calls"),
+                 (unsigned long long)routed);
+    check_if_failed(ret, "%llu %s routed without a controller",
+                    COUNTED(routed, "call was", "calls were"));
 }
 
 static bool is_dialled(const struct history *h, const struct history_leg *leg)
@@ -157,14 +159,13 @@ void promise_gone_wait(const struct history *h, struct check_result *ret)
     }
     forwards_free(&forwards);
 
-    check_report(
-        ret, check_verdict(ret, gave_up + in_time, early),
-        "%llu callers gave up, %llu were told after %lld ms that there is no controller, %llu "
-        "were turned away before",
-        (unsigned long long)gave_up, (unsigned long long)in_time, (long long)(due / MS),
-        (unsigned long long)early);
-    check_if_failed(ret, "%llu callers were turned away before %lld ms were over",
-                    (unsigned long long)early, (long long)(due / MS));
+    check_report(ret, check_verdict(ret, gave_up + in_time, early),
+                 "%llu %s gave up, %llu were told after %lld ms that there is no controller, %llu "
+                 "were turned away before",
+                 COUNTED(gave_up, "caller", "callers"), (unsigned long long)in_time,
+                 (long long)(due / MS), (unsigned long long)early);
+    check_if_failed(ret, "%llu %s turned away before %lld ms were over",
+                    COUNTED(early, "caller was", "callers were"), (long long)(due / MS));
 }
 
 void promise_gone_outbox(const struct history *h, struct check_result *ret)
@@ -186,8 +187,8 @@ void promise_gone_outbox(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, delivered, missing),
-                 "%llu of %llu records that were written meanwhile are stored",
-                 (unsigned long long)delivered, (unsigned long long)(delivered + missing));
+                 "%llu of %llu %s that were written meanwhile are stored",
+                 (unsigned long long)delivered, COUNTED(delivered + missing, "record", "records"));
 }
 
 void promise_gone_pair(const struct history *h, struct check_result *ret)
@@ -220,13 +221,13 @@ void promise_gone_pair(const struct history *h, struct check_result *ret)
     }
 
     bool good = enabled == 1 && paired == sides && complete == sides;
-    check_report(
-        ret, check_pass_if(ret, good),
-        "%llu of %llu sides are paired, %llu of them order, %llu loggers asked the other one",
-        (unsigned long long)paired, (unsigned long long)sides, (unsigned long long)enabled,
-        (unsigned long long)complete);
-    check_if_failed(ret, "%llu sides are not paired; %llu loggers did not ask the other one; %s",
-                    (unsigned long long)(sides - paired), (unsigned long long)(sides - complete),
+    check_report(ret, check_pass_if(ret, good),
+                 "%llu of %llu %s paired, %llu of them order, %llu %s asked the other one",
+                 (unsigned long long)paired, COUNTED(sides, "side is", "sides are"),
+                 (unsigned long long)enabled, COUNTED(complete, "logger", "loggers"));
+    check_if_failed(ret, "%llu %s not paired; %llu %s did not ask the other one; %s",
+                    COUNTED(sides - paired, "side is", "sides are"),
+                    COUNTED(sides - complete, "logger", "loggers"),
                     enabled == 1 ? "" : "not exactly one side orders");
 }
 
@@ -256,9 +257,11 @@ void promise_gone_routed(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, answered, late),
-                 "%llu callers still waited, and were answered or left, the last one %lld ms after "
-                 "a side served; %llu had gone, %llu were not answered in time",
-                 (unsigned long long)answered, (long long)(longest / MS), (unsigned long long)over,
-                 (unsigned long long)late);
-    check_if_failed(ret, "%llu callers were not answered in time", (unsigned long long)late);
+                 "%llu %s still waited, and were answered or left, the last one %lld ms after a "
+                 "side served; "
+                 "%llu had gone, %llu were not answered in time",
+                 COUNTED(answered, "caller", "callers"), (long long)(longest / MS),
+                 (unsigned long long)over, (unsigned long long)late);
+    check_if_failed(ret, "%llu %s not answered in time",
+                    COUNTED(late, "caller was", "callers were"));
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 
@@ -46,7 +47,7 @@ static bool was_busy(const struct history *h, struct device_id id, int64_t at)
 }
 
 static void judge_moved(const struct history *h, struct check_result *ret, enum device_kind kind,
-                        const char *what, int64_t usual)
+                        int64_t usual)
 {
     const struct history_outage *fault = incident_dead_callmanager(h, ret);
     if (fault == NULL) {
@@ -80,23 +81,26 @@ static void judge_moved(const struct history *h, struct check_result *ret, enum 
         }
     }
 
+    const char *one = kind == DEVICE_KIND_PHONE ? "idle phone" : "gateway";
+    const char *many = kind == DEVICE_KIND_PHONE ? "idle phones" : "gateways";
     if (there_then == 0) {
-        check_report(ret, VERDICT_DOES_NOT_APPLY, "the CallManager that failed had no %s", what);
+        check_report(ret, VERDICT_DOES_NOT_APPLY, "the CallManager that failed had no %s", many);
         return;
     }
 
     check_report(ret, check_share(ret, moved, idle - moved), "%llu of %llu %s on %s after %lld ms",
-                 (unsigned long long)moved, (unsigned long long)idle, what,
+                 (unsigned long long)moved, COUNTED(idle, one, many),
                  topology_name(h->topology, target), (long long)(slowest / MS));
     check_if_failed(ret,
-                    "%llu of %llu %s were not on %s in time; %lld ms passed until the last arrival",
-                    (unsigned long long)(idle - moved), (unsigned long long)idle, what,
-                    topology_name(h->topology, target), (long long)(slowest / MS));
+                    "%llu of %llu %s %s not on %s in time; %lld ms passed until the last arrival",
+                    (unsigned long long)(idle - moved), COUNTED(idle, one, many),
+                    plural_of(idle, "was", "were"), topology_name(h->topology, target),
+                    (long long)(slowest / MS));
 }
 
 void promise_home_phones(const struct history *h, struct check_result *ret)
 {
-    judge_moved(h, ret, DEVICE_KIND_PHONE, "idle phones", h->topology->timers.home_bound.us);
+    judge_moved(h, ret, DEVICE_KIND_PHONE, h->topology->timers.home_bound.us);
 }
 
 void promise_home_gateways(const struct history *h, struct check_result *ret)
@@ -109,7 +113,7 @@ void promise_home_gateways(const struct history *h, struct check_result *ret)
         bound =
             min(bound, TOLERANCE_GATEWAY_FAILOVER_US + raft_timers_slack(&h->topology->timers).us);
     }
-    judge_moved(h, ret, DEVICE_KIND_GATEWAY, "gateways", bound);
+    judge_moved(h, ret, DEVICE_KIND_GATEWAY, bound);
 }
 
 /* What became of the phones and gateways of a CallManager that failed. */
@@ -153,10 +157,10 @@ void promise_home_none_lost(const struct history *h, struct check_result *ret)
 
     cases_excuse(&ret->cases, fates.unaware, "the fault was over before the device noticed it");
     check_report(ret, check_share(ret, fates.moved + fates.kept_in_call, fates.lost),
-                 "%llu devices moved, %llu kept their call, %llu lost",
-                 (unsigned long long)fates.moved, (unsigned long long)fates.kept_in_call,
+                 "%llu %s moved, %llu kept their call, %llu lost",
+                 COUNTED(fates.moved, "device", "devices"), (unsigned long long)fates.kept_in_call,
                  (unsigned long long)fates.lost);
-    check_if_failed(ret, "%llu devices were lost", (unsigned long long)fates.lost);
+    check_if_failed(ret, "%llu %s lost", COUNTED(fates.lost, "device was", "devices were"));
 }
 
 void promise_home_publisher(const struct history *h, struct check_result *ret)
@@ -187,8 +191,8 @@ void promise_home_publisher(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_verdict(ret, all - there, there), "%llu of %llu registrations at %s",
-                 (unsigned long long)there, (unsigned long long)all,
+    check_report(ret, check_verdict(ret, all - there, there), "%llu of %llu %s at %s",
+                 (unsigned long long)there, COUNTED(all, "registration", "registrations"),
                  topology_name(h->topology, pub));
 }
 
@@ -240,6 +244,6 @@ void promise_home_unmoved(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_share(ret, stayed, moved),
-                 "%llu of %llu phones and gateways stayed with their CallManager",
-                 (unsigned long long)stayed, (unsigned long long)(stayed + moved));
+                 "%llu of %llu %s stayed with their CallManager", (unsigned long long)stayed,
+                 COUNTED(stayed + moved, "phone or gateway", "phones and gateways"));
 }

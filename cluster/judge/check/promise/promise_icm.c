@@ -1,6 +1,7 @@
 #include "cluster/judge/check/promise/promise_icm.h"
 
 #include "cluster/judge/check/history/awake.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/history/standstill.h"
 #include "cluster/judge/check/promise/incident.h"
@@ -101,8 +102,8 @@ void promise_icm_pg_stays(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, active, changes),
-                 "PG sides became active or gave up %llu times since the failure",
-                 (unsigned long long)changes);
+                 "PG sides became active or gave up %llu %s since the failure",
+                 COUNTED(changes, "time", "times"));
 }
 
 int64_t promise_icm_answered(const struct history *h, size_t nth, int64_t bound)
@@ -172,12 +173,13 @@ void promise_icm_routed_within(const struct history *h, int64_t usual, struct ch
     }
 
     check_report(ret, check_share(ret, asked - late, late),
-                 "%llu requests since the failure, the longest wait %lld ms; %llu waited for more "
-                 "than %lld ms",
-                 (unsigned long long)asked, (long long)(longest / MS), (unsigned long long)late,
-                 (long long)(bound / MS));
-    check_if_failed(ret, "%llu requests waited for more than %lld ms, the longest for %lld ms",
-                    (unsigned long long)late, (long long)(bound / MS), (long long)(longest / MS));
+                 "%llu %s since the failure, the longest wait %lld ms; "
+                 "%llu waited for more than %lld ms",
+                 COUNTED(asked, "request", "requests"), (long long)(longest / MS),
+                 (unsigned long long)late, (long long)(bound / MS));
+    check_if_failed(ret, "%llu %s waited for more than %lld ms, the longest for %lld ms",
+                    COUNTED(late, "request", "requests"), (long long)(bound / MS),
+                    (long long)(longest / MS));
 }
 
 void promise_icm_whole(const struct history *h, struct check_result *ret)
@@ -197,8 +199,8 @@ void promise_icm_whole(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, whole, cut),
-                 "%llu records, %llu of them of a call that was cut",
-                 (unsigned long long)(whole + cut), (unsigned long long)cut);
+                 "%llu %s, %llu of them of a call that was cut",
+                 COUNTED(whole + cut, "record", "records"), (unsigned long long)cut);
 }
 
 /* Whether the machine stood still for most of the silence after which a side gives up its peer. */
@@ -252,7 +254,7 @@ void promise_icm_returns(const struct history *h, struct check_result *ret)
     } else if (back.rows < 0) {
         check_report(ret, verdict, "%s is in the pair, but its logger has not recovered", name);
     } else {
-        check_report(ret, verdict, "%s was given the state, and its logger %lld rows", name,
-                     (long long)back.rows);
+        check_report(ret, verdict, "%s was given the state, and its logger %llu %s", name,
+                     COUNTED(back.rows, "row", "rows"));
     }
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
@@ -76,12 +77,13 @@ static bool count_alone(const struct history *h, struct check_result *ret, struc
 
 static void report_alone(const struct alone *a, enum verdict verdict, struct check_result *ret)
 {
-    check_report(ret, verdict,
-                 "without a quorum, nodes took %llu calls and %llu registrations, and refused %llu "
-                 "calls and %llu registrations",
-                 (unsigned long long)a->calls_taken, (unsigned long long)a->registered,
-                 (unsigned long long)a->calls_refused,
-                 (unsigned long long)a->registrations_refused);
+    check_report(
+        ret, verdict,
+        "without a quorum, nodes took %llu %s and %llu %s, and refused %llu %s and %llu %s",
+        COUNTED(a->calls_taken, "call", "calls"),
+        COUNTED(a->registered, "registration", "registrations"),
+        COUNTED(a->calls_refused, "call", "calls"),
+        COUNTED(a->registrations_refused, "registration", "registrations"));
     ret->cases.judged =
         a->calls_taken + a->registered + a->calls_refused + a->registrations_refused;
 }
@@ -94,10 +96,9 @@ void promise_partition_refuses(const struct history *h, struct check_result *ret
                      check_verdict(ret, min(a.calls_refused, a.registrations_refused),
                                    a.calls_taken + a.registered),
                      ret);
-        check_if_failed(ret,
-                        "%llu calls were taken without a quorum; %llu registrations were taken "
-                        "without a quorum",
-                        (unsigned long long)a.calls_taken, (unsigned long long)a.registered);
+        check_if_failed(ret, "%llu %s taken without a quorum; %llu %s taken without a quorum",
+                        COUNTED(a.calls_taken, "call was", "calls were"),
+                        COUNTED(a.registered, "registration was", "registrations were"));
     }
 }
 
@@ -109,11 +110,10 @@ void promise_partition_serves(const struct history *h, struct check_result *ret)
                      check_verdict(ret, min(a.calls_taken, a.registered),
                                    a.calls_refused + a.registrations_refused),
                      ret);
-        check_if_failed(ret,
-                        "%llu calls were refused for want of a quorum; %llu registrations were "
-                        "refused for want of a quorum",
-                        (unsigned long long)a.calls_refused,
-                        (unsigned long long)a.registrations_refused);
+        check_if_failed(
+            ret, "%llu %s refused for want of a quorum; %llu %s refused for want of a quorum",
+            COUNTED(a.calls_refused, "call was", "calls were"),
+            COUNTED(a.registrations_refused, "registration was", "registrations were"));
     }
 }
 
@@ -160,11 +160,11 @@ void promise_partition_resets(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_pass_if(ret, resets > 0 && late == 0),
-                 "%u devices were reset as duplicates; %u of them did not register again within "
-                 "%lld ms",
-                 resets, late, (long long)(bound / 1000));
-    check_if_failed(ret, "%u devices did not register again within %lld ms of a reset; %s", late,
-                    (long long)(bound / 1000),
+                 "%llu %s reset as duplicates; "
+                 "%u of them did not register again within %lld ms",
+                 COUNTED(resets, "device was", "devices were"), late, (long long)(bound / 1000));
+    check_if_failed(ret, "%llu %s did not register again within %lld ms of a reset; %s",
+                    COUNTED(late, "device", "devices"), (long long)(bound / 1000),
                     resets > 0 ? "" : "no device was reset as a duplicate");
     ret->cases.judged = max(resets, 1U);
 }

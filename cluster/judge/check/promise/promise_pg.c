@@ -1,4 +1,5 @@
 /* Promises about which side of a PG pair loses, takes or keeps control. */
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/sip_history.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/promise/incident.h"
@@ -65,9 +66,9 @@ void promise_pg_taken(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_pass_if(ret, t.as_promised),
-                 "%s active after %lld ms, with %lld of %llu monitors confirmed", name,
+                 "%s active after %lld ms, with %lld of %llu %s confirmed", name,
                  (long long)(t.took_us / MS), (long long)event_pg_active_monitors(t.active),
-                 (unsigned long long)t.monitors_due);
+                 COUNTED(t.monitors_due, "monitor", "monitors"));
 }
 
 void promise_pg_noticed(const struct history *h, struct check_result *ret)
@@ -114,8 +115,8 @@ static void keeps_control(const struct history *h, const struct incident_sides *
     }
 
     check_report(ret, check_pass_if(ret, changes == 0),
-                 "its CTI Manager is up: %s stays active; %llu times it, or its provider, did not",
-                 topology_name(h->topology, sides->before), (unsigned long long)changes);
+                 "its CTI Manager is up: %s stays active; %llu %s it, or its provider, did not",
+                 topology_name(h->topology, sides->before), COUNTED(changes, "time", "times"));
 }
 
 void promise_pg_as_due(const struct history *h, struct check_result *ret)
@@ -186,9 +187,9 @@ void promise_pg_routed(const struct history *h, struct check_result *ret)
     bool late = first > check_at_most(ret, HISTORY_FOREVER);
     bool bad = late || (asked > 0 && routed == 0);
     check_report(ret, check_verdict(ret, routed, bad),
-                 "%llu calls routed by %s, the first %lld ms after %s", (unsigned long long)routed,
-                 topology_name(h->topology, side), (long long)(first / MS),
-                 switches ? "it was active" : "the failure");
+                 "%llu %s routed by %s, the first %lld ms after %s",
+                 COUNTED(routed, "call", "calls"), topology_name(h->topology, side),
+                 (long long)(first / MS), switches ? "it was active" : "the failure");
 }
 
 /* What a side logged since the fault that shows whether it is a standby. */
@@ -222,15 +223,15 @@ void promise_pg_stands_by(const struct history *h, struct check_result *ret)
     }
 
     bool stands_by = seen.providers > 0 && seen.states > 0 && taken != HISTORY_FOREVER;
-    check_report(
-        ret, check_pass_if(ret, stands_by && seen.activations == 0),
-        "%s opened %llu providers since the failure, was given the state of %s %llu times, and "
-        "was active %llu times",
-        topology_name(h->topology, sides.before), (unsigned long long)seen.providers,
-        topology_name(h->topology, sides.other), (unsigned long long)seen.states,
-        (unsigned long long)seen.activations);
-    check_if_failed(ret, "%llu times the returned side was active; %s; %s; %s",
-                    (unsigned long long)seen.activations,
+    check_report(ret, check_pass_if(ret, stands_by && seen.activations == 0),
+                 "%s opened %llu %s since the failure, was given the state of %s %llu %s, and was "
+                 "active %llu %s",
+                 topology_name(h->topology, sides.before),
+                 COUNTED(seen.providers, "provider", "providers"),
+                 topology_name(h->topology, sides.other), COUNTED(seen.states, "time", "times"),
+                 COUNTED(seen.activations, "time", "times"));
+    check_if_failed(ret, "%llu %s the returned side was active; %s; %s; %s",
+                    COUNTED(seen.activations, "time", "times"),
                     seen.providers > 0 ? "" : "the returned side opened no provider",
                     seen.states > 0 ? "" : "the returned side was not given the state",
                     taken != HISTORY_FOREVER ? "" : "the other side never took over");
@@ -269,6 +270,6 @@ void promise_pg_stays(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, proc_id_some(active), changes),
-                 "%s is active; %llu changes since the return", topology_name(h->topology, active),
-                 (unsigned long long)changes);
+                 "%s is active; %llu %s since the return", topology_name(h->topology, active),
+                 COUNTED(changes, "change", "changes"));
 }

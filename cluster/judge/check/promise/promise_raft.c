@@ -1,5 +1,6 @@
 /* The judges of the scenarios about Raft itself (docs/reference/raft.md). */
 #include "cluster/judge/check/history/awake.h"
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -101,8 +102,8 @@ static void caught_up(const struct history *h, bool by_snapshot, struct check_re
     const int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     const int64_t took_us = event_raft_caught_up_took(done);
     check_report(ret, check_pass_if(ret, installed == by_snapshot && took_us <= bound),
-                 "%s was %lld entries behind, and caught up %s in %lld ms (bound %lld ms)", name,
-                 (long long)event_raft_caught_up_entries(done),
+                 "%s was %llu %s behind, and caught up %s in %lld ms (bound %lld ms)", name,
+                 COUNTED(event_raft_caught_up_entries(done), "entry", "entries"),
                  installed ? "by a snapshot" : "from the log", (long long)took_us / MS,
                  (long long)bound / MS);
 }
@@ -155,12 +156,12 @@ void promise_raft_deposed(const struct history *h, struct check_result *ret)
     const int64_t usual_us = TOLERANCE_STEP_DOWN_ELECTIONS * h->topology->timers.raft_election.us;
     const int64_t bound =
         check_at_most(ret, awake_timeout_us(h, fault->proc, fault->from, usual_us));
-    check_report(
-        ret, check_pass_if(ret, raised == 0 && believed <= bound),
-        "%s believed for %lld ms that it led (bound %lld ms), and began %llu terms alone; %s "
-        "served after %lld ms",
-        name, (long long)believed / MS, (long long)bound / MS, (unsigned long long)raised,
-        topology_name(h->topology, next->proc), (long long)(next->at.us - fault->from) / MS);
+    check_report(ret, check_pass_if(ret, raised == 0 && believed <= bound),
+                 "%s believed for %lld ms that it led (bound %lld ms), and began %llu %s alone; "
+                 "%s served after %lld ms",
+                 name, (long long)believed / MS, (long long)bound / MS,
+                 COUNTED(raised, "term", "terms"), topology_name(h->topology, next->proc),
+                 (long long)(next->at.us - fault->from) / MS);
 }
 
 void promise_raft_member(const struct history *h, struct check_result *ret)

@@ -1,4 +1,5 @@
 /* Promises about the records of the calls and wrap-ups that the fault cuts. */
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/check/promise/incident.h"
@@ -145,12 +146,11 @@ void promise_records_at_fault(const struct history *h, struct check_result *ret)
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_records, &counts)) {
         uint64_t good = counts.judged - counts.bad;
-        check_report(
-            ret, check_share(ret, good, counts.bad),
-            "%llu legs in progress have a record of the time of the failure, %llu have not",
-            (unsigned long long)good, (unsigned long long)counts.bad);
-        check_if_failed(ret, "%llu legs had no record of the time of the failure",
-                        (unsigned long long)counts.bad);
+        check_report(ret, check_share(ret, good, counts.bad),
+                     "%llu %s in progress have a record of the time of the failure, %llu have not",
+                     COUNTED(good, "leg", "legs"), (unsigned long long)counts.bad);
+        check_if_failed(ret, "%llu %s had no record of the time of the failure",
+                        COUNTED(counts.bad, "leg", "legs"));
     }
 }
 
@@ -204,8 +204,9 @@ void promise_records_wrapup(const struct history *h, struct check_result *ret)
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts)) {
         counts.bad += rows_with_late_data(h, &counts);
         check_report(ret, verdict_on_data(ret, &counts),
-                     "%llu agents entered wrap-up after the failure; it is in %llu records",
-                     (unsigned long long)counts.judged, (unsigned long long)counts.bad);
+                     "%llu %s entered wrap-up after the failure; it is in %llu %s",
+                     COUNTED(counts.judged, "agent", "agents"),
+                     COUNTED(counts.bad, "record", "records"));
     }
     free(counts.late);
 }
@@ -235,13 +236,14 @@ void promise_records_second(const struct history *h, struct check_result *ret)
 {
     struct counts counts = {0};
     if (each_leg(h, ret, is_cut_leg, count_second_rows, &counts)) {
-        check_report(ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
-                     "%llu of %llu legs in progress outlasted their record, and %llu have a "
-                     "further one; %llu have more, or a linked one",
-                     (unsigned long long)counts.went_on, (unsigned long long)counts.judged,
-                     (unsigned long long)counts.with_second, (unsigned long long)counts.bad);
-        check_if_failed(ret, "%llu legs had too many records, or a linked one",
-                        (unsigned long long)counts.bad);
+        check_report(
+            ret, check_verdict(ret, counts.judged - counts.bad, counts.bad),
+            "%llu of %llu %s in progress outlasted their record, and %llu have a further one; "
+            "%llu have more, or a linked one",
+            (unsigned long long)counts.went_on, COUNTED(counts.judged, "leg", "legs"),
+            (unsigned long long)counts.with_second, (unsigned long long)counts.bad);
+        check_if_failed(ret, "%llu %s had too many records, or a linked one",
+                        COUNTED(counts.bad, "leg", "legs"));
     }
 }
 
@@ -302,12 +304,13 @@ void promise_records_data_lost(const struct history *h, struct check_result *ret
     if (each_leg(h, ret, is_cut_leg, count_wrapup_data, &counts) &&
         each_leg(h, ret, is_in_wrapup, count_cut_wrapups, &counts)) {
         check_report(ret, verdict_on_data(ret, &counts),
-                     "agents entered data for %llu calls and %llu wrap-ups that were cut; it is in "
-                     "%llu records of the cut",
-                     (unsigned long long)counts.judged, (unsigned long long)counts.wrapups_cut,
-                     (unsigned long long)counts.bad);
-        check_if_failed(ret, "%llu records were cut, and yet had data that an agent entered",
-                        (unsigned long long)counts.bad);
+                     "agents entered data for %llu %s and %llu %s that were cut; "
+                     "it is in %llu %s of the cut",
+                     COUNTED(counts.judged, "call", "calls"),
+                     COUNTED(counts.wrapups_cut, "wrap-up", "wrap-ups"),
+                     COUNTED(counts.bad, "record", "records"));
+        check_if_failed(ret, "%llu %s cut, and yet had data that an agent entered",
+                        COUNTED(counts.bad, "record was", "records were"));
     }
     free(counts.late);
 }

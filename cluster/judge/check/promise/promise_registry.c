@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/disturbance.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -282,10 +283,10 @@ void promise_registry_registers(const struct history *h, struct check_result *re
     uint64_t acked = count(h, away, EVENT_REGISTER_ACKED, REASON_NONE);
     uint64_t refused = count(h, away, EVENT_REGISTER_REFUSED, REASON_NO_QUORUM);
     check_report(ret, check_verdict(ret, acked, refused),
-                 "%llu registrations without the publisher, %llu refused for want of a quorum",
-                 (unsigned long long)acked, (unsigned long long)refused);
-    check_if_failed(ret, "%llu registrations were refused for want of a quorum",
-                    (unsigned long long)refused);
+                 "%llu %s without the publisher, %llu refused for want of a quorum",
+                 COUNTED(acked, "registration", "registrations"), (unsigned long long)refused);
+    check_if_failed(ret, "%llu %s refused for want of a quorum",
+                    COUNTED(refused, "registration was", "registrations were"));
 }
 
 void promise_registry_config_refused(const struct history *h, struct check_result *ret)
@@ -301,10 +302,10 @@ void promise_registry_config_refused(const struct history *h, struct check_resul
 
     cases_excuse(&ret->cases, writes.earlier, INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
-                 "configuration refused %llu times and written %llu times without the publisher",
-                 (unsigned long long)refused, (unsigned long long)written);
-    check_if_failed(ret, "configuration was written %llu times without the publisher",
-                    (unsigned long long)written);
+                 "configuration refused %llu %s and written %llu %s without the publisher",
+                 COUNTED(refused, "time", "times"), COUNTED(written, "time", "times"));
+    check_if_failed(ret, "configuration was written %llu %s without the publisher",
+                    COUNTED(written, "time", "times"));
 }
 
 /* Unlike a step, the workload waits for no quorum, so it also asks a node that must refuse. */
@@ -336,10 +337,10 @@ void promise_registry_user_data(const struct history *h, struct check_result *re
     uint64_t written = count_written(h, away, true).all;
 
     check_report(ret, check_verdict(ret, written, refused),
-                 "user data written %llu times and refused %llu times without the publisher",
-                 (unsigned long long)written, (unsigned long long)refused);
-    check_if_failed(ret, "user data was refused %llu times without the publisher",
-                    (unsigned long long)refused);
+                 "user data written %llu %s and refused %llu %s without the publisher",
+                 COUNTED(written, "time", "times"), COUNTED(refused, "time", "times"));
+    check_if_failed(ret, "user data was refused %llu %s without the publisher",
+                    COUNTED(refused, "time", "times"));
 }
 
 /* When the last running node lost its lease; FOREVER if some node never did. */
@@ -383,11 +384,11 @@ void promise_registry_no_leader(const struct history *h, struct check_result *re
 
     int64_t bound = check_at_most(ret, h->topology->timers.home_bound.us);
     bool late = lost - period.from > bound;
-    check_report(
-        ret, check_pass_if(ret, serving == 0 && !late),
-        "no lease is left after %lld ms (bound %lld ms); %llu times a node served as leader",
-        (long long)((lost - period.from) / MS), (long long)(bound / MS),
-        (unsigned long long)serving);
+    check_report(ret, check_pass_if(ret, serving == 0 && !late),
+                 "no lease is left after %lld ms (bound %lld ms); "
+                 "%llu %s a node served as leader",
+                 (long long)((lost - period.from) / MS), (long long)(bound / MS),
+                 COUNTED(serving, "time", "times"));
 }
 
 void promise_registry_none_registers(const struct history *h, struct check_result *ret)
@@ -404,10 +405,10 @@ void promise_registry_none_registers(const struct history *h, struct check_resul
     cases_excuse(&ret->cases, count(h, period, EVENT_REGISTER_ACKED, REASON_NONE) - acked,
                  INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, acked),
-                 "%llu registrations refused with NO_QUORUM, %llu acknowledged",
-                 (unsigned long long)refused, (unsigned long long)acked);
-    check_if_failed(ret, "%llu registrations were acknowledged without a quorum",
-                    (unsigned long long)acked);
+                 "%llu %s refused with NO_QUORUM, %llu acknowledged",
+                 COUNTED(refused, "registration", "registrations"), (unsigned long long)acked);
+    check_if_failed(ret, "%llu %s acknowledged without a quorum",
+                    COUNTED(acked, "registration was", "registrations were"));
 }
 
 void promise_registry_user_data_refused(const struct history *h, struct check_result *ret)
@@ -423,10 +424,10 @@ void promise_registry_user_data_refused(const struct history *h, struct check_re
 
     cases_excuse(&ret->cases, writes.earlier, INCIDENT_IN_FLIGHT);
     check_report(ret, check_verdict(ret, refused, written),
-                 "user data refused %llu times and written %llu times", (unsigned long long)refused,
-                 (unsigned long long)written);
-    check_if_failed(ret, "user data was written %llu times without a quorum",
-                    (unsigned long long)written);
+                 "user data refused %llu %s and written %llu %s", COUNTED(refused, "time", "times"),
+                 COUNTED(written, "time", "times"));
+    check_if_failed(ret, "user data was written %llu %s without a quorum",
+                    COUNTED(written, "time", "times"));
 }
 
 /* Once no node has a lease, dialling must be refused and no new call may connect. */
@@ -456,10 +457,10 @@ void promise_registry_no_new_call(const struct history *h, struct check_result *
     }
 
     check_report(ret, check_verdict(ret, refused, connected),
-                 "%llu new calls refused with NO_QUORUM, %llu connected",
-                 (unsigned long long)refused, (unsigned long long)connected);
-    check_if_failed(ret, "%llu calls were connected without a quorum",
-                    (unsigned long long)connected);
+                 "%llu %s refused with NO_QUORUM, %llu connected",
+                 COUNTED(refused, "new call", "new calls"), (unsigned long long)connected);
+    check_if_failed(ret, "%llu %s connected without a quorum",
+                    COUNTED(connected, "call was", "calls were"));
 }
 
 void promise_registry_again(const struct history *h, struct check_result *ret)
@@ -481,7 +482,7 @@ void promise_registry_again(const struct history *h, struct check_result *ret)
     int64_t bound = check_at_most(ret, h->topology->timers.live_bound.us);
     bool late = took > bound;
     check_report(ret, check_verdict(ret, acked, late),
-                 "%s serves %lld ms after the return (bound %lld ms); %llu registrations since",
+                 "%s serves %lld ms after the return (bound %lld ms); %llu %s since",
                  topology_name(h->topology, serving->proc), (long long)(took / MS),
-                 (long long)(bound / MS), (unsigned long long)acked);
+                 (long long)(bound / MS), COUNTED(acked, "registration", "registrations"));
 }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/history/tolerance.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
@@ -91,14 +92,13 @@ void promise_return_idle(const struct history *h, struct check_result *ret)
     int64_t back = returned(h, ret);
     if (back >= 0) {
         struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, false);
-        check_report(
-            ret, verdict_of(ret, &all),
-            "%llu of %llu idle phones at home again, the last after %lld ms; %llu have time "
-            "left",
-            (unsigned long long)all.home, (unsigned long long)all.due,
-            (long long)(all.slowest / MS), (unsigned long long)all.early);
-        check_if_failed(ret, "%llu of %llu idle phones did not go home in time",
-                        (unsigned long long)(all.due - all.home), (unsigned long long)all.due);
+        check_report(ret, verdict_of(ret, &all),
+                     "%llu of %llu %s at home again, the last after %lld ms; %llu have time left",
+                     (unsigned long long)all.home, COUNTED(all.due, "idle phone", "idle phones"),
+                     (long long)(all.slowest / MS), (unsigned long long)all.early);
+        check_if_failed(ret, "%llu of %llu %s did not go home in time",
+                        (unsigned long long)(all.due - all.home),
+                        COUNTED(all.due, "idle phone", "idle phones"));
     }
 }
 
@@ -107,15 +107,14 @@ void promise_return_busy(const struct history *h, struct check_result *ret)
     int64_t back = returned(h, ret);
     if (back >= 0) {
         struct homes all = count_homes(h, back, DEVICE_KIND_PHONE, true);
-        check_report(
-            ret, verdict_of(ret, &all),
-            "%llu of %llu phones that were busy went home after their call; %llu have time "
-            "left",
-            (unsigned long long)all.home, (unsigned long long)all.due,
-            (unsigned long long)all.early);
-        check_if_failed(
-            ret, "%llu of %llu busy phones did not go home after the call, or went during it",
-            (unsigned long long)(all.due - all.home), (unsigned long long)all.due);
+        check_report(ret, verdict_of(ret, &all),
+                     "%llu of %llu %s that were busy went home after their call; "
+                     "%llu have time left",
+                     (unsigned long long)all.home, COUNTED(all.due, "phone", "phones"),
+                     (unsigned long long)all.early);
+        check_if_failed(ret, "%llu of %llu %s did not go home after the call, or went during it",
+                        (unsigned long long)(all.due - all.home),
+                        COUNTED(all.due, "busy phone", "busy phones"));
     }
 }
 
@@ -248,14 +247,15 @@ void promise_return_gateways(const struct history *h, struct check_result *ret)
 
     free(drains);
     check_report(ret, check_verdict(ret, home, away + cut + crowded),
-                 "%llu of %llu gateways went home, %llu of them without draining; %u were let go, "
-                 "%llu times too many at once",
-                 (unsigned long long)home, (unsigned long long)(home + away),
-                 (unsigned long long)cut, drains_n, (unsigned long long)crowded);
+                 "%llu of %llu %s went home, %llu of them without draining; "
+                 "%u were let go, %llu %s too many at once",
+                 (unsigned long long)home, COUNTED(home + away, "gateway", "gateways"),
+                 (unsigned long long)cut, drains_n, COUNTED(crowded, "time", "times"));
     check_if_failed(ret,
-                    "%llu gateways did not go home; %llu gateways went without draining; %llu "
-                    "times too many were let go at once",
-                    (unsigned long long)away, (unsigned long long)cut, (unsigned long long)crowded);
+                    "%llu %s did not go home; %llu %s went without draining; "
+                    "%llu %s too many were let go at once",
+                    COUNTED(away, "gateway", "gateways"), COUNTED(cut, "gateway", "gateways"),
+                    COUNTED(crowded, "time", "times"));
     ret->cases.judged = home + away;
 }
 
@@ -303,8 +303,8 @@ void promise_return_hash(const struct history *h, struct check_result *ret)
 
         if (known == nodes) {
             check_report(ret, check_verdict(ret, same, nodes - same),
-                         "%llu of %llu nodes with the same hash at index %lld",
-                         (unsigned long long)same, (unsigned long long)nodes,
+                         "%llu of %llu %s with the same hash at index %lld",
+                         (unsigned long long)same, COUNTED(nodes, "node", "nodes"),
                          (long long)event_state_hash_index(e));
             return;
         }

@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/promise/incident.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/judge/check/promise/promise_period.h"
@@ -53,11 +54,11 @@ void promise_rolling_all(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, done, due - done + together),
-                 "%llu of %llu processes restarted, %llu times two at once",
-                 (unsigned long long)done, (unsigned long long)due, (unsigned long long)together);
-    check_if_failed(
-        ret, "%llu of %llu processes did not restart; %llu times two processes were down at once",
-        (unsigned long long)(due - done), (unsigned long long)due, (unsigned long long)together);
+                 "%llu of %llu %s restarted, %llu %s two at once", (unsigned long long)done,
+                 COUNTED(due, "process", "processes"), COUNTED(together, "time", "times"));
+    check_if_failed(ret, "%llu of %llu %s did not restart; %llu %s two processes were down at once",
+                    (unsigned long long)(due - done), COUNTED(due, "process", "processes"),
+                    COUNTED(together, "time", "times"));
 }
 
 /* When the first restart after `at` begins; FOREVER if there is none. */
@@ -89,9 +90,8 @@ void promise_rolling_routed(const struct history *h, struct check_result *ret)
         without += !any;
     }
 
-    check_report(ret, check_verdict(ret, with, without),
-                 "calls were routed after %llu of %llu restarts", (unsigned long long)with,
-                 (unsigned long long)(with + without));
+    check_report(ret, check_verdict(ret, with, without), "calls were routed after %llu of %llu %s",
+                 (unsigned long long)with, COUNTED(with + without, "restart", "restarts"));
 }
 
 void promise_rolling_control(const struct history *h, struct check_result *ret)
@@ -121,9 +121,9 @@ void promise_rolling_control(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, closed, late),
-                 "%llu times without an active side, the longest %lld ms",
-                 (unsigned long long)(closed + late), (long long)(longest / MS));
-    check_if_failed(ret, "%llu times too long without an active side, the longest %lld ms; %s",
-                    (unsigned long long)late, (long long)(longest / MS),
+                 "%llu %s without an active side, the longest %lld ms",
+                 COUNTED(closed + late, "time", "times"), (long long)(longest / MS));
+    check_if_failed(ret, "%llu %s too long without an active side, the longest %lld ms; %s",
+                    COUNTED(late, "time", "times"), (long long)(longest / MS),
                     any_open ? "no side was active at the end" : "");
 }

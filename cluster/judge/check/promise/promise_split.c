@@ -1,3 +1,4 @@
+#include "cluster/judge/check/history/counted.h"
 #include "cluster/judge/check/invariant/judges.h"
 #include "cluster/judge/check/ledger/ledger.h"
 #include "cluster/judge/check/promise/incident.h"
@@ -143,10 +144,11 @@ void promise_split_alone(const struct history *h, struct check_result *ret)
     }
 
     if (n > 0) {
-        check_report(
-            ret, check_verdict(ret, good, bad),
-            "%u cuts; the expected side served alone: %s, after %lld ms at most (bound %lld ms)", n,
-            names, (long long)(slowest / MS), (long long)(bound / MS));
+        check_report(ret, check_verdict(ret, good, bad),
+                     "%llu %s; "
+                     "the expected side served alone: %s, after %lld ms at most (bound %lld ms)",
+                     COUNTED(n, "cut", "cuts"), names, (long long)(slowest / MS),
+                     (long long)(bound / MS));
     }
 }
 
@@ -176,10 +178,10 @@ void promise_split_one(const struct history *h, struct check_result *ret)
     }
 
     check_report(ret, check_verdict(ret, changes - both, both),
-                 "%llu changes of a side; after %llu of them both served alone",
-                 (unsigned long long)changes, (unsigned long long)both);
-    check_if_failed(ret, "after %llu of %llu changes both sides served alone",
-                    (unsigned long long)both, (unsigned long long)changes);
+                 "%llu %s of a side; after %llu of them both served alone",
+                 COUNTED(changes, "change", "changes"), (unsigned long long)both);
+    check_if_failed(ret, "after %llu of %llu %s both sides served alone", (unsigned long long)both,
+                    COUNTED(changes, "change", "changes"));
 }
 
 void promise_split_routed(const struct history *h, struct check_result *ret)
@@ -215,9 +217,8 @@ void promise_split_records(const struct history *h, struct check_result *ret)
         }
     }
 
-    check_report(ret, check_share(ret, stored, missing),
-                 "%llu records written since, %llu not stored",
-                 (unsigned long long)(stored + missing), (unsigned long long)missing);
+    check_report(ret, check_share(ret, stored, missing), "%llu %s written since, %llu not stored",
+                 COUNTED(stored + missing, "record", "records"), (unsigned long long)missing);
 }
 
 void promise_split_returns(const struct history *h, struct check_result *ret)
@@ -232,8 +233,8 @@ void promise_split_returns(const struct history *h, struct check_result *ret)
 
     if (n > 0) {
         check_report(ret, check_verdict(ret, back, n - back),
-                     "after %llu of %u cuts the side that had left was given the state, and its "
+                     "after %llu of %llu %s the side that had left was given the state, and its "
                      "logger the rows",
-                     (unsigned long long)back, n);
+                     (unsigned long long)back, COUNTED(n, "cut", "cuts"));
     }
 }

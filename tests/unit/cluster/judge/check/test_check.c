@@ -616,10 +616,10 @@ TEST(test_check__a_failure_names_only_the_counts_that_are_not_zero)
     check_if_failed(&r, "%d calls were lost", 1);
     assert_string_equal(r.observed, "all is well");
 
-    check_fail(&r, "%d of 9 phones left; %d calls were lost; %s; %d rows differ; %s", 0, 1, "", 10,
+    check_fail(&r, "%d of 9 phones left; %d calls were lost; %s; %d rows differ; %s", 0, 2, "", 10,
                "");
     assert_int_equal(r.verdict, VERDICT_FAIL);
-    assert_string_equal(r.observed, "1 call was lost; 10 rows differ");
+    assert_string_equal(r.observed, "2 calls were lost; 10 rows differ");
 }
 
 TEST(test_check__a_failure_begins_with_the_finding_of_its_earliest_violation)
@@ -633,22 +633,12 @@ TEST(test_check__a_failure_begins_with_the_finding_of_its_earliest_violation)
     assert_string_equal(r.observed, "case 4; 3 calls were lost");
 }
 
-/* Judges write their sentences in the plural, and check_report corrects them. */
-TEST(test_check__a_noun_after_a_count_of_one_is_made_singular)
+/* A sentence may quote a program of the user. */
+TEST(test_check__a_sentence_is_reported_as_it_was_written)
 {
-    static const char *const sentences[][2] = {
-        {"1 terms with a leader, one each", "1 term with a leader, one each"},
-        {"1 calls were routed", "1 call was routed"},
-        {"1 entries are left, 1 rows have none", "1 entry is left, 1 row has none"},
-        {"11 calls, 21 rows, 1 of 1 agents after 1 ms",
-         "11 calls, 21 rows, 1 of 1 agent after 1 ms"},
-        {"0.1 calls; 1 status", "0.1 calls; 1 status"},
-    };
-    for (size_t i = 0; i < sizeof sentences / sizeof sentences[0]; i++) {
-        struct check_result r = {.id = "X"};
-        check_report(&r, VERDICT_PASS, "%s", sentences[i][0]);
-        assert_string_equal(r.observed, sentences[i][1]);
-    }
+    struct check_result r = {.id = "X"};
+    check_report(&r, VERDICT_FAIL, "exit 1: %s", "1 analysis of 1 series");
+    assert_string_equal(r.observed, "exit 1: 1 analysis of 1 series");
 }
 
 /* A good run with a recovery near its end, and one more registration under this epoch. */

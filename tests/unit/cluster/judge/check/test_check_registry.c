@@ -357,6 +357,30 @@ TEST(test_check_registry__reg_4_catches_replicas_with_different_hashes)
     good_run_caught("REG-4");
 }
 
+/* What REG-4 says if `n` indexes have two hashes each, and those of the first `wrong` differ. */
+static const char *reg_4_of(int64_t n, int64_t wrong)
+{
+    good_run_begin("subscriber-fails");
+    for (int64_t index = 1; index <= n; index++) {
+        good_run_hashes(GOOD_FAULT + index, index, false);
+        good_events[good.events_n - 1].value2 += index <= wrong;
+    }
+
+    good_run_finish();
+    const char *observed = good_run_judged("REG-4")->observed;
+    history_free(&good);
+    return observed;
+}
+
+TEST(test_check_registry__the_words_of_reg_4_agree_with_its_counts)
+{
+    assert_string_equal(reg_4_of(1, 0), "1 hash compared between replicas, all equal");
+    assert_string_equal(reg_4_of(11, 0), "11 hashes compared between replicas, all equal");
+    assert_non_null(strstr(reg_4_of(1, 1), "1 of 1 hash differs, first at index 1"));
+    assert_non_null(strstr(reg_4_of(3, 1), "1 of 3 hashes differs, first at index 1"));
+    assert_non_null(strstr(reg_4_of(3, 2), "2 of 3 hashes differ, first at index 1"));
+}
+
 TEST(test_check_registry__reg_4_catches_a_hash_that_differs_after_a_restart)
 {
     good_run_make();

@@ -59,7 +59,7 @@ TEST(test_check_sip__home_1_reports_when_sip_phones_came_back)
     make_sip(IDLE_PHONE);
 
     good_run_finish();
-    expect("HOME-1", VERDICT_PASS, "1 of 1 SIP phones came back within");
+    expect("HOME-1", VERDICT_PASS, "1 of 1 SIP phone came back within");
     history_free(&good);
 }
 
