@@ -15,6 +15,11 @@ HISTORY = "cluster/judge/check/history/"
 OUTAGE_READERS = [(f"cluster/{words[0]}", words[1]) for words in lint.rows("outages.txt")]
 READS_OUTAGES = re.compile(r"\b(HISTORY_OUTAGES|history_outage\(|outages_n\b|outages_all_n\b)|\b(h|history)(->|\.)outages\b")
 TOKEN = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'|//[^\n]*', re.S)
+AUDIT = "cluster/sim/audit/"
+AUDITS_OF_RAFT = {f"{AUDIT}audit_{topic}.c" for topic in "commit entries followers hooks log member node paper raft replica".split()}
+RULE = re.compile(r"\baudit_rule_(?:safety|always|when|soon|eventually)\(.*?\);$", re.S | re.M)
+RULE_VALUES = re.compile(r'"[^"\n]*: "\s*"[^"]*%')
+RULE_SERVER = re.compile(r"\bn->name\b|\baudit_rule_name\(")
 
 
 def slash_comments(text):
@@ -49,6 +54,16 @@ def look_at_outages(findings: lint.Findings, path: str, lines: list[str]) -> Non
         findings.add(path, 1, f"{pattern} no longer reads the outages; delete its row in tests/lint/outages.txt")
 
 
+def look_at_rules(findings: lint.Findings, path: str, text: str) -> None:
+    """A student of Raft reads these rules. Without values, the audit would print their C condition."""
+    for rule in RULE.finditer(text):
+        number = text.count("\n", 0, rule.start()) + 1
+        if not RULE_VALUES.search(rule[0]):
+            findings.add(path, number, 'a rule around Raft needs values: write "the rule: ", and then a sentence with them')
+        elif not RULE_SERVER.search(rule[0]):
+            findings.add(path, number, "a rule around Raft names its server: pass n->name or audit_rule_name(c)")
+
+
 def look(findings, path, text):
     lines = text.splitlines()
     for number in slash_comments(text):
@@ -64,6 +79,8 @@ def look(findings, path, text):
         look_at_check(findings, path, lines)
     if path.startswith("cluster/") and not path.startswith(HISTORY):
         look_at_outages(findings, path, lines)
+    if path in AUDITS_OF_RAFT:
+        look_at_rules(findings, path, text)
     header = path.endswith(".h")
     if not header and len(lines) > SOURCE_LINES_MAX:
         findings.add(path, 1, f"{len(lines)} lines, more than {SOURCE_LINES_MAX}: two modules")

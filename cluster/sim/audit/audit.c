@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_pages.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/plural.h"
 #include "node/base/timeouts.h"
 
 #include <inttypes.h>
@@ -323,6 +324,7 @@ void audit_judge(struct audit *a, struct check_result *ret)
         snprintf(ret->title, sizeof ret->title, "The simulated processes keep the safety rules");
     }
 
+    const char *looks = plural_of(r->looks, "look", "looks");
     if (r->broken[0] != '\0') {
         check_report(ret, check_verdict(ret, r->judged - 1, 1), "%s", r->broken);
         ret->example = r->example;
@@ -330,11 +332,11 @@ void audit_judge(struct audit *a, struct check_result *ret)
     } else if (!is_full(a)) {
         check_report(ret, check_verdict(ret, r->judged, 0),
                      "no safety rule was broken in %" PRIu64
-                     " looks; the audit's rules on calls, leaks "
+                     " %s; the audit's rules on calls, leaks "
                      "and timing were not applied",
-                     r->looks);
+                     r->looks, looks);
     } else {
-        check_report(ret, check_verdict(ret, r->judged, 0),
-                     "no rule was broken in %" PRIu64 " looks", r->looks);
+        check_report(ret, check_verdict(ret, r->judged, 0), "no rule was broken in %" PRIu64 " %s",
+                     r->looks, looks);
     }
 }

@@ -60,9 +60,11 @@ static void judge_entry(struct audit_node *n, struct audit_entry e, struct membe
     char all[MEMBERS_NAMES_LEN], some[MEMBERS_NAMES_LEN];
     audit_rule_safety(
         n->c, members_majority(members, holders) || members_majority(n->raft.members, holders),
-        "an entry is committed before a majority has it on disk: of the voters %s, "
-        "entry %" PRIu64 " of term %" PRIu64 " is stored by %s",
-        members_names(t, members.voters, all), e.index, e.term, members_names(t, holders, some));
+        "an entry is committed before a majority has it on disk: "
+        "of the voters %s, entry %" PRIu64 " of term %" PRIu64 " is stored by %s "
+        "when %s commits it",
+        members_names(t, members.voters, all), e.index, e.term, members_names(t, holders, some),
+        n->name);
 }
 
 /* A follower learns of a commit later, when the voters may be others. So it is judged only if it is

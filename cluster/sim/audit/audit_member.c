@@ -3,11 +3,13 @@
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/minmax.h"
+#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/replica/member_queue.h"
 #include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
 
+#include <stdio.h>
 #include <string.h>
 
 static const struct topology_timers *timers_of(const struct audit_node *n)
@@ -72,7 +74,10 @@ static void read_batch(struct audit_node *n, const struct msg_propose *batch)
     audit_rule_always(n->c,
                       batch->seq > s->batch || term != s->term ||
                           now.us - s->batch_at.us >= timers_of(n)->raft_election.us,
-                      "a batch is sent again without a cause");
+                      "a batch is sent again without a cause: "
+                      "%s repeats batch %" PRIu64 " after %" PRId64 " ms, in the same term "
+                      "%" PRIu64 " and without a refusal",
+                      n->name, batch->seq, (now.us - s->batch_at.us) / 1000, term);
     s->batch = batch->seq;
     s->term = term;
     s->batch_at = now;
@@ -84,8 +89,9 @@ static void read_grant(struct audit_node *n, struct proc_id to, const struct msg
     const bool may = n->node->now.us < m->lease_until.us && !m->peers[to.v - 1].down_proposed;
     audit_rule_safety(n->c, n->member.owed == MSG_LEASE_GRANTED && (g->granted_ms > 0) == may,
                       "a lease is granted or withheld wrongly: "
-                      "%s gets %u ms, and the own lease of the leader has %" PRId64 " ms left",
-                      audit_node_name(n, to.v), g->granted_ms,
+                      "%s gives %s %u ms%s, and its own lease has %" PRId64 " ms left",
+                      n->name, audit_node_name(n, to.v), g->granted_ms,
+                      n->member.owed == MSG_LEASE_GRANTED ? "" : " unasked",
                       (m->lease_until.us - n->node->now.us) / 1000);
 }
 
@@ -104,16 +110,19 @@ static void judge_round(struct audit_node *n, const struct audit_peer *reader, u
     char names[MEMBERS_NAMES_LEN];
     audit_rule_safety(n->c, reader->read_in_own_term,
                       "a leader gives a read index before it has committed an entry of its term: "
-                      "it gives %" PRIu64 " in term %" PRIu64,
-                      index, replica_term(r));
+                      "%s gives the index %" PRIu64 " in term %" PRIu64,
+                      n->name, index, replica_term(r));
     audit_rule_safety(n->c, index >= reader->read_commit,
                       "a read index is below the commit index: "
-                      "%" PRIu64 " against %" PRIu64,
-                      index, reader->read_commit);
+                      "%s gives the index %" PRIu64 ", and had committed entry %" PRIu64 " when "
+                      "the request came",
+                      n->name, index, reader->read_commit);
     audit_rule_safety(n->c, members_majority(members, confirmed),
                       "a read is confirmed without a majority for a later round: "
-                      "only %s confirmed one after round %" PRIu64,
-                      members_names(n->audit->topology, confirmed, names), reader->read_round);
+                      "%s gives the index %" PRIu64 ", although only %s confirmed a round after "
+                      "round %" PRIu64,
+                      n->name, index, members_names(n->audit->topology, confirmed, names),
+                      reader->read_round);
 }
 
 static void read_round_answer(struct audit_node *n, struct proc_id to,
@@ -122,20 +131,49 @@ static void read_round_answer(struct audit_node *n, struct proc_id to,
     const struct replica *r = &n->node->member.replica;
     audit_rule_safety(n->c, !r->rejoin.abstains,
                       "a node that abstains confirms a round: "
-                      "round %" PRIu64 " of %s",
-                      a->round, audit_node_name(n, to.v));
+                      "%s confirms round %" PRIu64 " of %s",
+                      n->name, a->round, audit_node_name(n, to.v));
     audit_rule_safety(n->c, a->term == replica_term(r) && to.v == n->raft.leader,
                       "a node confirms a leader that it does not follow: "
-                      "it confirms %s for term %" PRIu64 ", and follows %s in term %" PRIu64,
-                      audit_node_name(n, to.v), a->term, audit_node_name(n, n->raft.leader),
-                      replica_term(r));
+                      "%s confirms %s for term %" PRIu64 ", and follows %s in term %" PRIu64,
+                      n->name, audit_node_name(n, to.v), a->term,
+                      audit_node_name(n, n->raft.leader), replica_term(r));
 }
 
-static void read_index_answer(struct audit_node *n, struct audit_peer *p,
+static void read_index_request(struct audit_node *n, struct proc_id to,
+                               const struct msg_read_index *request)
+{
+    const struct member *m = &n->node->member;
+    struct audit_member *s = &n->member;
+
+    audit_rule_always(n->c,
+                      (m->reads_n > 0 && member_read_at(m, m->reads_n - 1)->index == 0) ||
+                          m->replica.rejoin.deaf,
+                      "an index is asked for, and no read needs it: "
+                      "%s sends %s request %" PRIu64 " for a read index, and none of its "
+                      "reads lacks one",
+                      n->name, audit_node_name(n, to.v), request->seq);
+    audit_rule_when(
+        n->c, AUDIT_UNHURT,
+        !s->reading || s->read_term != replica_term(&m->replica) ||
+            (request->by_round && member_read_at(m, m->reads_n - 1)->seq == request->seq),
+        "an index is asked for twice: "
+        "%s sends %s request %" PRIu64 " for a read index, while an earlier one "
+        "of term %" PRIu64 " is still open",
+        n->name, audit_node_name(n, to.v), request->seq, s->read_term);
+
+    s->reading = true;
+    s->read_term = replica_term(&m->replica);
+}
+
+static void read_index_answer(struct audit_node *n, struct proc_id to,
                               const struct msg_read_index_answer *m)
 {
+    struct audit_peer *p = &n->peers[to.v];
     audit_rule_always(n->c, m->seq != 0 && p->read_seq != 0,
-                      "a read is answered twice, or was never asked for");
+                      "a read is answered twice, or was never asked for: "
+                      "%s answers request %" PRIu64 " of %s for a read index, which is not open",
+                      n->name, m->seq, audit_node_name(n, to.v));
     if (m->seq != p->read_seq) {
         return;
     }
@@ -146,8 +184,9 @@ static void read_index_answer(struct audit_node *n, struct audit_peer *p,
     } else if (m->reason == REASON_NONE) {
         audit_rule_safety(n->c, m->index > p->read_after,
                           "a read is confirmed by an entry from before it: "
-                          "entry %" PRIu64 ", and the log ended at %" PRIu64,
-                          m->index, p->read_after);
+                          "%s gives %s the index %" PRIu64 ", and its log ended with entry "
+                          "%" PRIu64 " when the request came",
+                          n->name, audit_node_name(n, to.v), m->index, p->read_after);
     }
 }
 
@@ -163,10 +202,17 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
     case MSG_PROPOSED:
         s->answered = msg->proposed.index;
         audit_rule_always(n->c, proc_id_eq(msg->proposed.origin, to),
-                          "a batch is answered to a stranger");
+                          "a batch is answered to a stranger: "
+                          "%s answers batch %" PRIu64 " of %s to %s",
+                          n->name, msg->proposed.seq, audit_node_name(n, msg->proposed.origin.v),
+                          audit_node_name(n, to.v));
         break;
     case MSG_NOT_LEADER:
-        audit_rule_always(n->c, !replica_serving(&m->replica), "a leader denies that it leads");
+        audit_rule_always(n->c, !replica_serving(&m->replica),
+                          "a leader denies that it leads: "
+                          "%s leads term %" PRIu64 ", and refuses batch %" PRIu64 " of %s",
+                          n->name, replica_term(&m->replica), msg->not_leader.seq,
+                          audit_node_name(n, to.v));
         break;
     case MSG_LEASE_RENEW:
         s->renew_seq = msg->lease_renew.seq;
@@ -176,17 +222,7 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
         read_grant(n, to, &msg->lease_granted);
         break;
     case MSG_READ_INDEX:
-        audit_rule_always(n->c,
-                          (m->reads_n > 0 && member_read_at(m, m->reads_n - 1)->index == 0) ||
-                              m->replica.rejoin.deaf,
-                          "an index is asked for, and no read needs it");
-        audit_rule_when(n->c, AUDIT_UNHURT,
-                        !s->reading || s->read_term != replica_term(&m->replica) ||
-                            (msg->read_index.by_round &&
-                             member_read_at(m, m->reads_n - 1)->seq == msg->read_index.seq),
-                        "an index is asked for twice");
-        s->reading = true;
-        s->read_term = replica_term(&m->replica);
+        read_index_request(n, to, &msg->read_index);
         break;
     case MSG_READ_ROUND:
         s->round = msg->read_round.round;
@@ -195,18 +231,25 @@ void audit_member_sent(struct audit_node *n, struct proc_id to, const struct msg
         read_round_answer(n, to, &msg->read_round_answer);
         break;
     case MSG_READ_INDEX_ANSWER:
-        read_index_answer(n, &n->peers[to.v], &msg->read_index_answer);
+        read_index_answer(n, to, &msg->read_index_answer);
         break;
     case MSG_DISMISSED:
         audit_rule_always(n->c, is_ignored(m, to) && msg->dismissed.index > 1,
-                          "a member is dismissed");
+                          "a member is dismissed: "
+                          "%s, as %s, tells the %s %s that entry %" PRIu64 " has removed it",
+                          n->name, m->serving ? "a serving leader" : "no serving leader",
+                          membership_text(members_of(replica_members(&m->replica), to)),
+                          audit_node_name(n, to.v), msg->dismissed.index);
         n->peers[to.v].dismissed = n->node->now;
         break;
     default:
         return;
     }
 
-    audit_rule_always(n->c, !proc_id_eq(to, n->c.proc), "a member sends to itself");
+    audit_rule_always(n->c, !proc_id_eq(to, n->c.proc),
+                      "a member sends to itself: "
+                      "%s addresses the message %s to itself",
+                      n->name, msg_name(msg->kind));
     if (msg->kind == s->owed) {
         s->owed = MSG_NONE;
     }
@@ -287,8 +330,8 @@ static void judge_grant(struct audit_node *n, const struct msg_lease_granted *g)
         g->term >= m->lease_term ? s->renewed.us + 1000 * (int64_t)g->granted_ms : 0;
     audit_rule_safety(n->c, m->lease_until.us == max(s->lease_before.us, until_us),
                       "a lease does not run from its request: "
-                      "it ends at %" PRId64 " us instead of %" PRId64 " us",
-                      m->lease_until.us, max(s->lease_before.us, until_us));
+                      "%s lets a grant of %u ms end at %" PRId64 " us instead of %" PRId64 " us",
+                      n->name, g->granted_ms, m->lease_until.us, max(s->lease_before.us, until_us));
 }
 
 static void judge_dismissal(struct audit_node *n, struct proc_id by, uint64_t index)
@@ -301,9 +344,13 @@ static void judge_dismissal(struct audit_node *n, struct proc_id by, uint64_t in
     if (raft->state != RAFT_LEADER && index > known &&
         (silent_us > timers_of(n)->raft_election.us ||
          proc_id_eq(by, replica_leader(&n->node->member.replica)))) {
-        audit_rule_always(n->c,
-                          n->node->spare && !proc_id_some(replica_leader(&n->node->member.replica)),
-                          "a dismissed node stays a member");
+        audit_rule_always(
+            n->c, n->node->spare && !proc_id_some(replica_leader(&n->node->member.replica)),
+            "a dismissed node stays a member: "
+            "%s has heard from %s that entry %" PRIu64 " removes it, and is %s that "
+            "follows %s",
+            n->name, audit_node_name(n, by.v), index, n->node->spare ? "a spare" : "a member",
+            audit_node_name(n, replica_leader(&n->node->member.replica).v));
     }
 }
 
@@ -319,7 +366,10 @@ void audit_member_handled(struct audit_node *n, const struct audit_input *in)
     audit_rule_always(n->c,
                       n->member.owed == MSG_NONE &&
                           (m->dropped == n->member.dropped || msg->kind == MSG_LEASE_GRANTED),
-                      "a member drops a message, or does not answer it");
+                      "a member drops a message, or does not answer it: "
+                      "%s %s the message %s of %s",
+                      n->name, n->member.owed == MSG_NONE ? "drops" : "does not answer",
+                      msg_name(msg->kind), audit_node_name(n, in->from.v));
 
     if (msg->kind == MSG_LEASE_GRANTED) {
         judge_grant(n, &msg->lease_granted);
@@ -328,25 +378,46 @@ void audit_member_handled(struct audit_node *n, const struct audit_input *in)
             max(n->member.proven_before.us, (int64_t)msg->lease_renew.stamp_us);
         audit_rule_safety(n->c, p->proven.us <= known_us,
                           "a leader's lease counts from a time that no renewal proves: "
-                          "%" PRId64 " us after the stamp that %s has sent back",
-                          p->proven.us - known_us, audit_node_name(n, in->from.v));
+                          "%s counts from %" PRId64 " us after the stamp that %s has sent back",
+                          n->name, p->proven.us - known_us, audit_node_name(n, in->from.v));
     } else if (msg->kind == MSG_DISMISSED) {
         judge_dismissal(n, in->from, msg->dismissed.index);
     } else if (msg->kind == MSG_NOT_LEADER && msg->not_leader.seq == m->seq) {
         audit_rule_always(n->c, !proc_id_eq(m->sent_to, in->from) || n->member.batch != 0,
-                          "a refused batch is not sent again");
+                          "a refused batch is not sent again: "
+                          "%s still waits for %s, which has refused batch %" PRIu64 " because it "
+                          "does not lead",
+                          n->name, audit_node_name(n, in->from.v), m->seq);
     } else if (msg->kind == MSG_PROPOSED && msg->proposed.results[0].reason != REASON_STALE_LINK &&
                incarnation_eq(msg->proposed.incarnation, m->config.incarnation)) {
         audit_rule_always(n->c, m->answered == m->sent || m->seq != msg->proposed.seq,
-                          "a batch stays in flight after its answer");
+                          "a batch stays in flight after its answer: "
+                          "%s still waits for batch %" PRIu64 ", which %s has answered with entry "
+                          "%" PRIu64,
+                          n->name, m->seq, audit_node_name(n, in->from.v), msg->proposed.index);
     } else if (msg->kind == MSG_PROPOSE && m->serving && answer_to(m, msg) == MSG_NONE) {
         audit_rule_always(
             n->c, p->waits.commands_n > 0 || m->replica.next_len > 0 || m->replica.entry_busy,
-            "the leader drops a batch");
+            "the leader drops a batch: "
+            "%s neither appends nor keeps batch %" PRIu64 " of %s",
+            n->name, msg->propose.seq, audit_node_name(n, in->from.v));
     }
 }
 
 /* -- The end of a turn. -- */
+
+struct due {
+    char text[32];
+};
+
+static struct due due(struct instant at, struct instant now)
+{
+    struct due words = {"never"};
+    if (at.us != INSTANT_NEVER.us) {
+        snprintf(words.text, sizeof words.text, "in %" PRId64 " ms", (at.us - now.us) / 1000);
+    }
+    return words;
+}
 
 static bool reaches(const struct audit_node *n, struct proc_id leader)
 {
@@ -371,42 +442,20 @@ static void judge_death(struct audit_node *n, struct proc_id dead, struct instan
 
     audit_rule_safety(n->c, silent_us >= timers_of(n)->node_down_after.us,
                       "a node is declared dead too early: "
-                      "%s, after %" PRId64 " ms of %" PRId64,
-                      audit_node_name(n, dead.v), silent_us / 1000,
+                      "%s declares %s dead after a silence of %" PRId64 " ms instead of %" PRId64,
+                      n->name, audit_node_name(n, dead.v), silent_us / 1000,
                       timers_of(n)->node_down_after.us / 1000);
 }
 
-static void judge_commands(struct audit_node *n, struct instant now)
+static void judge_flight(struct audit_node *n, struct instant now)
 {
     const struct member *m = &n->node->member;
     const struct proc_id leader = replica_leader(&m->replica);
-    const struct member_item *newest = item_at(m, m->tail - 1);
-
-    audit_rule_safety(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
-                      "the member's queue is out of order: "
-                      "head %" PRIu64 ", answered %" PRIu64 ", sent %" PRIu64 ", tail %" PRIu64,
-                      m->head, m->answered, m->sent, m->tail);
-    audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
-                      "a command is in no batch");
-    audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now, m->patience),
-                      "a command is never given up");
-    audit_rule_always(
-        n->c, m->head == m->answered || item_at(m, m->head)->index > replica_applied(&m->replica),
-        "a result is held back");
-    if (newest->command.kind == COMMAND_NODE_DOWN && newest->since.us == now.us &&
-        n->member.turn.us != now.us) {
-        if (proc_id_eq(newest->command.node, n->c.proc)) {
-            audit_rule_always(n->c, m->standing.stranded, "a node withdraws without a cause");
-        } else {
-            judge_death(n, newest->command.node, now);
-        }
-    }
-    if (m->answered == m->sent) {
-        return;
-    }
 
     audit_rule_always(n->c, !proc_id_some(m->sent_to) || reaches(n, m->sent_to),
-                      "a batch waits for an answer over a lost link");
+                      "a batch waits for an answer over a lost link: "
+                      "%s has sent batch %" PRIu64 " to %s, and the link has closed since",
+                      n->name, m->seq, audit_node_name(n, m->sent_to.v));
     if (!reaches(n, leader)) {
         return;
     }
@@ -414,13 +463,64 @@ static void judge_commands(struct audit_node *n, struct instant now)
     const bool sent = proc_id_eq(m->sent_to, leader);
     const struct duration wait =
         sent ? timers_of(n)->raft_election : duration_ms(MEMBER_NOT_LEADER_WAIT_MS);
-    audit_rule_always(n->c,
-                      member_deadline(m).us <= m->retry_at.us && m->retry_at.us - now.us <= wait.us,
-                      "a batch is not sent to the leader, or has no timer");
+    audit_rule_always(
+        n->c, member_deadline(m).us <= m->retry_at.us && m->retry_at.us - now.us <= wait.us,
+        "a batch is not sent to the leader, or has no timer: "
+        "%s follows %s, has sent batch %" PRIu64 " to %s, retries %s (at most "
+        "%" PRId64 " ms), and wakes %s",
+        n->name, audit_node_name(n, leader.v), m->seq, audit_node_name(n, m->sent_to.v),
+        due(m->retry_at, now).text, wait.us / 1000, due(member_deadline(m), now).text);
     audit_rule_always(n->c,
                       !sent || m->tail - m->sent < MAX_command ||
                           m->sent - m->answered > (uint64_t)(MEMBER_BATCHES_MAX - 1) * MAX_command,
-                      "a full batch waits");
+                      "a full batch waits: "
+                      "%s holds %" PRIu64 " commands back from %s, and has only %" PRIu64 " in "
+                      "flight",
+                      n->name, m->tail - m->sent, audit_node_name(n, leader.v),
+                      m->sent - m->answered);
+}
+
+static void judge_commands(struct audit_node *n, struct instant now)
+{
+    const struct member *m = &n->node->member;
+    const struct member_item *newest = item_at(m, m->tail - 1);
+
+    audit_rule_safety(n->c, m->head <= m->answered && m->answered <= m->sent && m->sent <= m->tail,
+                      "the member's queue is out of order: "
+                      "%s has delivered its commands up to position %" PRIu64 ", has answers up "
+                      "to %" PRIu64 ", has sent up to %" PRIu64 ", and has queued up to %" PRIu64,
+                      n->name, m->head, m->answered, m->sent, m->tail);
+    audit_rule_always(n->c, m->answered < m->sent || m->sent == m->tail,
+                      "a command is in no batch: "
+                      "%s has no batch in flight, and has not sent its command %s",
+                      n->name, command_text((enum command)newest->command.kind));
+    audit_rule_always(n->c, !is_overdue(n, item_at(m, m->head)->since, now, m->patience),
+                      "a command is never given up: "
+                      "%s has kept its command %s for %" PRId64 " ms, and should give up after "
+                      "%" PRId64,
+                      n->name, command_text((enum command)item_at(m, m->head)->command.kind),
+                      (now.us - item_at(m, m->head)->since.us) / 1000, m->patience.us / 1000);
+    audit_rule_always(
+        n->c, m->head == m->answered || item_at(m, m->head)->index > replica_applied(&m->replica),
+        "a result is held back: "
+        "%s has applied entry %" PRIu64 ", and has not delivered the result of "
+        "entry %" PRIu64,
+        n->name, replica_applied(&m->replica), item_at(m, m->head)->index);
+    if (newest->command.kind == COMMAND_NODE_DOWN && newest->since.us == now.us &&
+        n->member.turn.us != now.us) {
+        if (proc_id_eq(newest->command.node, n->c.proc)) {
+            audit_rule_always(n->c, m->standing.stranded,
+                              "a node withdraws without a cause: "
+                              "%s declares itself down, although it has lacked its lease for only "
+                              "%" PRId64 " ms",
+                              n->name, m->standing.lacked.us / 1000);
+        } else {
+            judge_death(n, newest->command.node, now);
+        }
+    }
+    if (m->answered != m->sent) {
+        judge_flight(n, now);
+    }
 }
 
 static void judge_reads(struct audit_node *n, struct instant now)
@@ -431,12 +531,22 @@ static void judge_reads(struct audit_node *n, struct instant now)
     audit_rule_always(n->c,
                       !is_overdue(n, oldest->since, now, m->give_up) &&
                           (oldest->index == 0 || oldest->index > replica_applied(&m->replica)),
-                      "the result of a read is held back");
+                      "the result of a read is held back: "
+                      "%s has kept a read for %" PRId64 " ms (at most %" PRId64 "), its index is "
+                      "%" PRIu64 " (0 if unknown), and entry %" PRIu64 " is applied",
+                      n->name, (now.us - oldest->since.us) / 1000, m->give_up.us / 1000,
+                      oldest->index, replica_applied(&m->replica));
     if (member_read_at(m, m->reads_n - 1)->index == 0 && reaches(n, replica_leader(&m->replica))) {
         audit_rule_always(n->c,
                           m->read_asked && m->read_term == replica_term(&m->replica) &&
                               member_deadline(m).us <= m->read_retry_at.us,
-                          "a read is not sent to the leader, or has no timer");
+                          "a read is not sent to the leader, or has no timer: "
+                          "%s follows %s in term %" PRIu64 ", has %s request of term %" PRIu64 ", "
+                          "retries %s, and wakes %s",
+                          n->name, audit_node_name(n, replica_leader(&m->replica).v),
+                          replica_term(&m->replica), m->read_asked ? "an open" : "no open",
+                          m->read_term, due(m->read_retry_at, now).text,
+                          due(member_deadline(m), now).text);
     }
 }
 
@@ -447,11 +557,17 @@ static void judge_leading(struct audit_node *n)
     audit_rule_always(n->c,
                       (!r->entry_busy || applied < r->apply.index) &&
                           (!r->barrier_busy || applied < r->barrier.index),
-                      "the leader waits for an entry that is applied");
+                      "the leader waits for an entry that is applied: "
+                      "%s has applied entry %" PRIu64 ", and still waits for entry %llu",
+                      n->name, applied,
+                      r->entry_busy && applied >= r->apply.index ? r->apply.index
+                                                                 : r->barrier.index);
     if (n->audit->rules.calm >= AUDIT_HEALED && r->raft.leader_state.transferee == 0) {
         audit_rule_always(
             n->c, (r->next_len == 0 || r->entry_busy) && (!r->confirm_wanted || r->barrier_busy),
-            "the leader holds an entry back");
+            "the leader holds an entry back: "
+            "%s could append %s after entry %" PRIu64 ", and does not",
+            n->name, r->next_len > 0 && !r->entry_busy ? "commands" : "a barrier", replica_last(r));
     }
 }
 
@@ -462,8 +578,10 @@ void audit_member_turn(struct audit_node *n, struct instant now)
 
     audit_rule_safety(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
                       "the roles are not told of a change or a read: "
-                      "%u changes are untold, and of %u reads %u wait and %u have ended",
-                      s->changes, s->pending_reads, m->reads_n, s->reads);
+                      "%s has %u untold %s, and of its %u %s it has ended %u and kept %u",
+                      n->name, s->changes, plural_of(s->changes, "change", "changes"),
+                      s->pending_reads, plural_of(s->pending_reads, "read", "reads"), s->reads,
+                      m->reads_n);
     if (m->head != m->tail) {
         judge_commands(n, now);
     }
@@ -495,13 +613,14 @@ static void look_at_lease(struct audit_node *n, struct members members)
         later |= m->peers[id.v - 1].proven.us > from_us ? proc_set_of(id) : 0;
     }
 
-    char names[MEMBERS_NAMES_LEN];
+    char names[MEMBERS_NAMES_LEN], voters[MEMBERS_NAMES_LEN];
     audit_rule_safety(n->c,
                       members_majority(members, then) &&
                           (members_count(members.voters) == 1 || !members_majority(members, later)),
                       "the leader's lease is not that of a majority: "
-                      "it counts from when %s followed",
-                      members_names(n->audit->topology, then, names));
+                      "%s counts it from when %s followed, and the voters are %s",
+                      n->name, members_names(n->audit->topology, then, names),
+                      members_names(n->audit->topology, members.voters, voters));
 }
 
 static void look_at_follower(struct audit_node *n, struct proc_id id, struct members members)
@@ -512,15 +631,24 @@ static void look_at_follower(struct audit_node *n, struct proc_id id, struct mem
     const int64_t ticked_us = m->renew_at.us - timers_of(n)->lease_renew.us;
 
     audit_rule_always(c, p->counted.us >= m->served_since.us && p->proven.us > 0,
-                      "a new leader judges a node by the time before it led");
+                      "a new leader judges a node by the time before it led: "
+                      "%s has served since %" PRId64 " ms by its clock, counts the silence of %s "
+                      "from %" PRId64 " ms, and its loyalty from %" PRId64 " ms",
+                      n->name, m->served_since.us / 1000, audit_node_name(n, id.v),
+                      p->counted.us / 1000, p->proven.us / 1000);
     audit_rule_soon(c, AUDIT_ROUGH,
                     !m->leased || !n->node->registry.nodes[id.v - 1].up || p->down_proposed ||
                         ticked_us - p->counted.us <= timers_of(n)->node_down_after.us,
-                    "a silent node is not declared dead");
+                    "a silent node is not declared dead: "
+                    "%s has not heard %s for %" PRId64 " ms, and should wait only %" PRId64,
+                    n->name, audit_node_name(n, id.v), (ticked_us - p->counted.us) / 1000,
+                    timers_of(n)->node_down_after.us / 1000);
     if (p->up && members_of(members, id) == MEMBERSHIP_SPARE && ticked_us > m->served_since.us &&
         replica_members_committed(&m->replica) > 1) {
         audit_rule_soon(c, AUDIT_ROUGH, n->peers[id.v].dismissed.us >= ticked_us,
-                        "a spare is not dismissed");
+                        "a spare is not dismissed: "
+                        "%s does not tell %s that the members of entry %" PRIu64 " leave it out",
+                        n->name, audit_node_name(n, id.v), replica_members_committed(&m->replica));
     }
 }
 
@@ -540,7 +668,17 @@ static void look_at_flags(struct audit_node *n)
     for (uint32_t i = 0; i < m->config.peers_n; i++) {
         flagged += m->peers[m->config.peers[i].id.v - 1].down_proposed;
     }
-    audit_rule_always(n->c, queued == flagged, "the member is wrong about its own commands");
+    audit_rule_always(n->c, queued == flagged,
+                      "the member is wrong about its own commands: "
+                      "%s has %u in its queue, and waits for %u",
+                      n->name, queued, flagged);
+}
+
+/* Such a node asks for a read index although no step of the exercise reads. */
+static bool has_lost_disk(const struct audit_node *n, struct proc_id id)
+{
+    const struct node *other = n->audit->procs[id.v].parts.node;
+    return other != NULL && other->member.replica.rejoin.abstains;
 }
 
 void audit_member_look(struct audit_node *n)
@@ -554,12 +692,19 @@ void audit_member_look(struct audit_node *n)
 
     look_at_flags(n);
     audit_rule_always(n->c, m->confirm_busy == (r->confirm_busy || r->confirm_wanted),
-                      "member and replica differ about a confirmation");
+                      "member and replica differ about a confirmation: "
+                      "%s %s for a barrier to confirm a read, and its replica has %s",
+                      n->name, m->confirm_busy ? "waits" : "does not wait",
+                      m->confirm_busy ? "none under way" : "one under way");
     audit_rule_always(n->c,
                       m->serving ==
                           (replica_state(r) == RAFT_STATE_LEADER &&
                            (uint64_t)n->last[EVENT_RAFT_SERVING].value2 == replica_term(r)),
-                      "the logged start of a leader is wrong");
+                      "the logged start of a leader is wrong: "
+                      "%s is %s in term %" PRIu64 " and %s, and has logged that it serves in term "
+                      "%" PRId64,
+                      n->name, raft_role_text(replica_state(r)), replica_term(r),
+                      m->serving ? "serves" : "does not serve", n->last[EVENT_RAFT_SERVING].value2);
     if (m->serving) {
         look_at_lease(n, members);
     }
@@ -571,17 +716,32 @@ void audit_member_look(struct audit_node *n)
         const struct audit_case c = audit_node_case(n, id.v);
         covered = covered || p->read_covered != 0;
 
-        audit_rule_always(c, p->up == n->peers[id.v].up, "a member is wrong about a link");
-        audit_rule_always(c,
-                          m->confirm_busy || m->rounds.n > 0 ||
-                              (is_new_leader(m) && p->held.seq != 0) ||
-                              p->read_seq + n->peers[id.v].read_seq == 0,
-                          "a read is neither answered nor being confirmed");
+        audit_rule_always(c, p->up == n->peers[id.v].up,
+                          "a member is wrong about a link: "
+                          "%s takes its link to %s for %s, and it is %s",
+                          n->name, audit_node_name(n, id.v), p->up ? "up" : "down",
+                          p->up ? "down" : "up");
+        audit_rule_always(
+            c,
+            m->confirm_busy || m->rounds.n > 0 || (is_new_leader(m) && p->held.seq != 0) ||
+                p->read_seq + n->peers[id.v].read_seq == 0,
+            "a read is neither answered nor being confirmed: "
+            "%s leaves request %" PRIu64 " of %s for a read index open, without a "
+            "round or a barrier for it%s",
+            n->name, max(p->read_seq, n->peers[id.v].read_seq), audit_node_name(n, id.v),
+            has_lost_disk(n, id) ? "; a server that has lost its disk asks for one to rejoin" : "");
         audit_rule_always(c, p->queued_seq == 0 || r->entry_busy || r->next_len > 0,
-                          "a batch counts as being in flight, and is not");
+                          "a batch counts as being in flight, and is not: "
+                          "%s waits for batch %" PRIu64 " of %s, and has no entry under way",
+                          n->name, p->queued_seq, audit_node_name(n, id.v));
         if (m->serving && !proc_id_eq(id, n->c.proc)) {
             look_at_follower(n, id, members);
         }
     }
-    audit_rule_always(n->c, covered == m->confirm_busy, "a barrier serves no read");
+    audit_rule_always(n->c, covered == m->confirm_busy,
+                      "a barrier serves no read: "
+                      "%s has %s",
+                      n->name,
+                      covered ? "a read that waits for a barrier, and no barrier"
+                              : "a barrier under way, and no read that waits for it");
 }

@@ -47,6 +47,7 @@ static void start(struct audit *a, struct audit_node *n, struct proc_id self)
     n->c = audit_case_of(a, self, 0);
     n->c.of_raft = true;
     n->node = a->procs[self.v].parts.node;
+    n->name = audit_rule_name(n->c);
     n->last = a->procs[self.v].last;
 
     audit_raft_start(n);
@@ -68,8 +69,10 @@ void audit_node_traced(struct audit *a, const struct event *e)
 
     /* No step of an exercise damages a disk, so its servers have no reason to give up. */
     if (e->kind == EVENT_PROCESS_STOP && a->rules.scope == AUDIT_RAFT) {
-        audit_rule_always(n->c, e->text[0] == '\0', "a server stops itself: its error is '%s'",
-                          e->text);
+        audit_rule_always(n->c, e->text[0] == '\0',
+                          "a server stops itself: "
+                          "%s gives up with the error '%s'",
+                          n->name, e->text);
     }
 
     audit_raft_traced(n, e);

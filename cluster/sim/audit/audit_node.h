@@ -121,6 +121,7 @@ struct audit_node {
     struct audit *audit;
     struct audit_case c;
     struct node *node;
+    const char *name;
     const struct event *last; /* by kind */
     bool ordered;             /* an operator has given it a command */
 

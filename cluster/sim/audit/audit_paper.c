@@ -3,6 +3,7 @@
  * after several further faults, so this finds the mistake itself. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/replica/member_read.h"
 #include "node/replica/replica_members.h"
@@ -59,9 +60,10 @@ static void judge_acceptance(const struct audit_node *n, const struct raft_appen
 
     audit_rule_safety(n->c, n->paper.previous_term == m->prev_log_term,
                       "a follower accepts a message whose previous entry it lacks: "
-                      "entry %llu has the term %llu in the message, and %" PRIu64
-                      " in its log (0 if it has none)",
-                      m->prev_log_index, m->prev_log_term, n->paper.previous_term);
+                      "%s accepts one of %s in which entry %llu has the term %llu, and its own "
+                      "log has the term %" PRIu64 " there (0 if it has no such entry)",
+                      n->name, audit_node_name(n, n->raft.in.server_id), m->prev_log_index,
+                      m->prev_log_term, n->paper.previous_term);
 }
 
 static void judge_grant(const struct audit_node *n, const struct raft_request_vote *m)
@@ -71,9 +73,10 @@ static void judge_grant(const struct audit_node *n, const struct raft_request_vo
     audit_rule_safety(
         n->c, m->last_log_term != term ? m->last_log_term > term : m->last_log_index >= last,
         "a vote goes to a candidate whose log is less up to date: "
-        "its own ends with entry %" PRIu64 " of term %" PRIu64
-        ", and that of %s with entry %llu of term %llu",
-        last, term, audit_node_name(n, m->candidate_id), m->last_log_index, m->last_log_term);
+        "%s, whose log ends with entry %" PRIu64 " of term %" PRIu64 ", votes for "
+        "%s, whose log ends with entry %llu of term %llu",
+        n->name, last, term, audit_node_name(n, m->candidate_id), m->last_log_index,
+        m->last_log_term);
 }
 
 void audit_paper_sent(struct audit_node *n, const struct raft_message *m)
@@ -93,9 +96,10 @@ void audit_paper_truncated(struct audit_node *n, uint64_t index)
     const struct raft_append_entries *m = &n->raft.in.append_entries;
     audit_rule_safety(n->c, n->paper.conflict != 0 && index >= n->paper.conflict,
                       "a follower cuts its log without a conflict: "
-                      "it drops the entries %" PRIu64 " to %" PRIu64
-                      ", for a message with %u entries after entry %llu",
-                      index, n->raft.last_before, m->n_entries, m->prev_log_index);
+                      "%s drops the entries %" PRIu64 " to %" PRIu64 ", for a message with %u %s "
+                      "after entry %llu",
+                      n->name, index, n->raft.last_before, m->n_entries,
+                      plural_of(m->n_entries, "entry", "entries"), m->prev_log_index);
 }
 
 static void judge_victory(const struct audit_node *n)
@@ -106,9 +110,9 @@ static void judge_victory(const struct audit_node *n)
 
     audit_rule_safety(n->c, members_majority(members, n->paper.votes),
                       "a candidate wins without a majority in its term: "
-                      "of the voters %s, it has the votes of %s in term %" PRIu64,
-                      members_names(t, members.voters, voters),
-                      members_names(t, n->paper.votes, votes), n->paper.votes_in);
+                      "%s wins term %" PRIu64 " with the votes of %s, and the voters are %s",
+                      n->name, n->paper.votes_in, members_names(t, n->paper.votes, votes),
+                      members_names(t, members.voters, voters));
 }
 
 void audit_paper_handled(struct audit_node *n)
@@ -120,8 +124,8 @@ void audit_paper_handled(struct audit_node *n)
     if (s->keeps_timer && s->state == raft->state && raft->state != RAFT_LEADER) {
         audit_rule_safety(n->c, raft->election_timer_start == s->timer_ms,
                           "a refused request for a vote restarts the election timer: "
-                          "it had run for %llu ms when %s asked",
-                          raft->election_timer_start - s->timer_ms,
+                          "%s restarts it after %llu ms, although it gives %s no vote",
+                          n->name, raft->election_timer_start - s->timer_ms,
                           audit_node_name(n, in->server_id));
     }
 
@@ -146,14 +150,14 @@ void audit_paper_leads(struct audit_node *n, uint64_t commit_before)
     const uint64_t commit_term = replica_seam_term_at(r, commit);
     audit_rule_safety(n->c, commit == commit_before || commit_term == term,
                       "a leader commits an entry of an earlier term by counting its copies: "
-                      "entry %" PRIu64 " has the term %" PRIu64 ", and it leads term %" PRIu64,
-                      commit, commit_term, term);
+                      "%s leads term %" PRIu64 ", and commits entry %" PRIu64 " of term %" PRIu64,
+                      n->name, term, commit, commit_term);
     audit_rule_safety(n->c,
                       change == 0 || replica_seam_term_at(r, change) != term || commit_term == term,
                       "a leader changes the members before it has committed an entry of its term: "
-                      "the change is entry %" PRIu64 " of term %" PRIu64
-                      ", and the commit index %" PRIu64 " has the term %" PRIu64,
-                      change, term, commit, commit_term);
+                      "%s appends the change as entry %" PRIu64 " of term %" PRIu64 ", and its "
+                      "last committed entry is %" PRIu64 " of term %" PRIu64,
+                      n->name, change, term, commit, commit_term);
 }
 
 void audit_paper_ordered(struct audit_node *n)
@@ -173,6 +177,6 @@ void audit_paper_read(struct audit_node *n, uint64_t tag, uint64_t index)
     const struct audit_read *read = &n->paper.reads[tag % AUDIT_READS];
     audit_rule_always(n->c, read->tag != tag || index >= read->committed,
                       "a read may miss an entry that was committed before it began: "
-                      "it waits for entry %" PRIu64 ", and entry %" PRIu64 " was committed",
-                      index, read->committed);
+                      "%s reads at entry %" PRIu64 ", and entry %" PRIu64 " was committed",
+                      n->name, index, read->committed);
 }

@@ -36,6 +36,11 @@ static uint64_t led_term(const struct raft_message *m)
     }
 }
 
+static const char *vote_word(bool pre_vote)
+{
+    return pre_vote ? "pre-vote" : "vote";
+}
+
 /* -- Messages that arrive. -- */
 
 /* Whether a node that has lost its disk cannot be sure that the message is of a current leader. */
@@ -94,6 +99,20 @@ static void on_received(void *context, const struct raft_message *m)
     }
 }
 
+static void judge_abstention(const struct audit_node *n, const struct raft *raft)
+{
+    const struct audit_raft *s = &n->raft;
+    const bool votes = !replica_of(n)->rejoin.abstains;
+    audit_rule_safety(n->c, !votes || s->refilled,
+                      "a node that lost its disk votes before it has stored the log: "
+                      "%s has stored entry %llu, and needs %" PRIu64,
+                      n->name, raft->last_stored, replica_of(n)->rejoin.committed);
+    audit_rule_always(n->c, votes || !s->refilled,
+                      "a node that lost its disk abstains although it has stored the log: "
+                      "%s has stored entry %llu, and needs only %" PRIu64,
+                      n->name, raft->last_stored, replica_of(n)->rejoin.committed);
+}
+
 static void judge_handled(struct audit_node *n, const struct raft *raft)
 {
     const struct audit_raft *s = &n->raft;
@@ -103,13 +122,15 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
 
     audit_rule_safety(n->c, raft->commit_index >= s->committed,
                       "the commit index falls: "
-                      "from %" PRIu64 " to %llu",
-                      s->committed, raft->commit_index);
+                      "%s lowers it from %" PRIu64 " to %llu, after a message of %s",
+                      n->name, s->committed, raft->commit_index, audit_node_name(n, m->server_id));
     if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.pre_vote) {
         audit_rule_always(n->c, s->campaigned || same_term,
                           "a late pre-vote changes the term: "
-                          "from %" PRIu64 " to %llu",
-                          s->term_before, raft->current_term);
+                          "%s goes from term %" PRIu64 " to %llu on an answer of %s, although it "
+                          "is not asking for pre-votes",
+                          n->name, s->term_before, raft->current_term,
+                          audit_node_name(n, m->server_id));
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.term == f->term &&
                f->term == s->term_before) {
         const bool lost =
@@ -117,41 +138,37 @@ static void judge_handled(struct audit_node *n, const struct raft *raft)
                                          REPLICA_LOST_LOG_ELECTIONS * audit_node_election_ms(n);
         audit_rule_always(n->c, same_term != lost,
                           "a leader is wrong about whether a follower has lost its log: "
-                          "%s had stored entry %" PRIu64 ", and now answers with %llu",
-                          audit_node_name(n, m->server_id), f->stored,
-                          m->append_entries_result.last_log_index);
+                          "%s %s its term when %s, which had stored entry %" PRIu64 ", answers "
+                          "with %llu",
+                          n->name, same_term ? "keeps" : "ends", audit_node_name(n, m->server_id),
+                          f->stored, m->append_entries_result.last_log_index);
     } else if (s->open_change != 0 && raft->configuration_uncommitted_index > s->open_change) {
         audit_rule_safety(n->c, raft->configuration_committed_index >= s->open_change,
                           "a second change of the members makes a follower forget the first: "
-                          "the first is entry %" PRIu64
-                          ", and it takes entry %llu for the committed one",
-                          s->open_change, raft->configuration_committed_index);
+                          "%s had the first as entry %" PRIu64 ", and takes entry %llu for the "
+                          "committed one",
+                          n->name, s->open_change, raft->configuration_committed_index);
     }
 
     if (raft->state == RAFT_FOLLOWER && led_term(m) == raft->current_term &&
         m->type == RAFT_APPEND_ENTRIES && !replica_of(n)->rejoin.deaf) {
         audit_rule_always(n->c, raft->follower_state.current_leader.id == m->server_id,
                           "a follower does not recognise its leader: "
-                          "%s leads term %llu, and it follows %s",
-                          audit_node_name(n, m->server_id), raft->current_term,
-                          audit_node_name(n, raft->follower_state.current_leader.id));
+                          "%s follows %s, although it has just heard %s lead term %llu",
+                          n->name, audit_node_name(n, raft->follower_state.current_leader.id),
+                          audit_node_name(n, m->server_id), raft->current_term);
 
         uint64_t *followed = &n->audit->followed[n->c.proc.v];
         audit_rule_safety(n->c, !replica_of(n)->rejoin.abstains || raft->current_term >= *followed,
                           "a node that lost its disk follows a leader that it knew to be replaced: "
-                          "that of term %llu, after that of term %" PRIu64,
-                          raft->current_term, *followed);
+                          "%s follows %s in term %llu, and had followed the leader of term "
+                          "%" PRIu64,
+                          n->name, audit_node_name(n, m->server_id), raft->current_term, *followed);
         *followed = raft->current_term;
     }
 
     if (s->abstained && !raft->legacy.closing) {
-        const bool votes = !replica_of(n)->rejoin.abstains;
-        audit_rule_safety(n->c, !votes || s->refilled,
-                          "a node that lost its disk votes before it has stored the log: "
-                          "it has stored entry %llu, and needs %" PRIu64,
-                          raft->last_stored, replica_of(n)->rejoin.committed);
-        audit_rule_always(n->c, votes || !s->refilled,
-                          "a node that lost its disk abstains although it has stored the log");
+        judge_abstention(n, raft);
     }
 }
 
@@ -183,8 +200,9 @@ static void on_truncated(void *context, uint64_t index)
                               (uint64_t)e->value == index &&
                               index + (uint64_t)e->value2 == n->raft.last_before + 1,
                           "overwritten entries are not logged: "
-                          "those from %" PRIu64 " to %" PRIu64,
-                          index, n->raft.last_before);
+                          "%s drops the entries %" PRIu64 " to %" PRIu64 " without an event that "
+                          "says so",
+                          n->name, index, n->raft.last_before);
     }
 }
 
@@ -225,14 +243,23 @@ static void read_entries(struct audit_node *n, struct proc_id to,
 
     for (unsigned i = 0; i < m->n_entries; i++) {
         audit_rule_always(n->c, m->entries[i].batch == NULL,
-                          "a sent entry shares memory that a snapshot may free: entry %llu",
-                          m->prev_log_index + 1 + i);
+                          "a sent entry shares memory that a snapshot may free: "
+                          "%s sends %s entry %llu, which is part of a batch",
+                          n->name, audit_node_name(n, to.v), m->prev_log_index + 1 + i);
         if (m->entries[i].type == RAFT_CHANGE) {
-            audit_rule_always(n->c, i == 0, "a change of the members is not first in its message");
-            audit_rule_always(n->c,
-                              m->prev_log_index < m->leader_commit ||
-                                  proc_set_has(replica_members(r).voters, to),
-                              "a node without a vote gets a change before its commit");
+            audit_rule_always(n->c, i == 0,
+                              "a change of the members is not first in its message: "
+                              "%s sends %s the change in entry %llu, in a message that begins "
+                              "with entry %llu",
+                              n->name, audit_node_name(n, to.v), m->prev_log_index + 1 + i,
+                              m->prev_log_index + 1);
+            audit_rule_always(
+                n->c,
+                m->prev_log_index < m->leader_commit || proc_set_has(replica_members(r).voters, to),
+                "a node without a vote gets a change before its commit: "
+                "%s sends %s the change in entry %llu, and has committed only entry "
+                "%llu",
+                n->name, audit_node_name(n, to.v), m->prev_log_index + 1 + i, m->leader_commit);
         }
     }
 }
@@ -246,14 +273,21 @@ static void read_result(struct audit_node *n, const struct raft_append_entries_r
     }
 
     if (led_term(in) < n->raft.term_before) {
-        audit_rule_always(n->c, m->last_log_index == 0, "the refusal of an old term has an index");
+        audit_rule_always(n->c, m->last_log_index == 0,
+                          "the refusal of an old term has an index: "
+                          "%s, in term %" PRIu64 ", answers a message of %s from term %" PRIu64 " "
+                          "with entry %llu",
+                          n->name, n->raft.term_before, audit_node_name(n, in->server_id),
+                          led_term(in), m->last_log_index);
     } else if (in->type == RAFT_APPEND_ENTRIES && !raft->snapshot.installing) {
         const uint64_t previous = in->append_entries.prev_log_index;
         const bool is_compacted =
             previous <= raft->trail.offset && previous < raft->trail.snapshot.index;
         audit_rule_always(n->c, m->rejected == 0 || !is_compacted,
                           "a follower denies an entry that its snapshot holds: "
-                          "entry %llu, with a snapshot at %llu",
+                          "%s tells %s that it lacks entry %llu, and its snapshot ends with entry "
+                          "%llu",
+                          n->name, audit_node_name(n, in->server_id),
                           in->append_entries.prev_log_index, raft->trail.snapshot.index);
     }
 }
@@ -269,11 +303,12 @@ static void judge_vote_stored(const struct audit_node *n, uint64_t term, struct 
 {
     const struct sim_disk_stats disk =
         sim_disk_stats(sim_proc_disk(n->audit->sim_procs[n->c.proc.v]));
-    audit_rule_safety(
-        n->c, disk.term > term || (disk.term == term && disk.vote == candidate.v),
-        "a vote is sent before it is on the disk: "
-        "it is for %s in term %" PRIu64 ", and the disk has one for %s in term %" PRIu64,
-        audit_node_name(n, candidate.v), term, audit_node_name(n, disk.vote), disk.term);
+    audit_rule_safety(n->c, disk.term > term || (disk.term == term && disk.vote == candidate.v),
+                      "a vote is sent before it is on the disk: "
+                      "%s votes for %s in term %" PRIu64 ", and its disk has a vote for %s in "
+                      "term %" PRIu64,
+                      n->name, audit_node_name(n, candidate.v), term, audit_node_name(n, disk.vote),
+                      disk.term);
 }
 
 static void read_request(struct audit_node *n, struct proc_id to, const struct raft_request_vote *m)
@@ -283,13 +318,17 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
     const uint64_t now = audit_node_now_ms(n);
 
     audit_rule_always(n->c, tells_of(logged, m) && (uint64_t)logged->value == m->last_log_index,
-                      "a request for a vote is not logged");
+                      "a request for a vote is not logged: "
+                      "%s asks %s for a %s in term %llu with entry %llu, and has logged a request "
+                      "for a %s in term %" PRId64 " with entry %" PRId64,
+                      n->name, audit_node_name(n, to.v), vote_word(m->pre_vote), m->term,
+                      m->last_log_index, vote_word(logged->pre_vote), logged->term, logged->value);
     const bool needs_none =
         n->audit->topology->raft.no_pre_vote || (m->pre_vote && !m->disrupt_leader);
     audit_rule_always(n->c, needs_none || m->term <= s->may_ask_in,
                       "a candidate skips the pre-vote: "
-                      "it asks in term %llu, and may ask in term %" PRIu64,
-                      m->term, s->may_ask_in);
+                      "%s asks %s in term %llu, and may ask only up to term %" PRIu64,
+                      n->name, audit_node_name(n, to.v), m->term, s->may_ask_in);
     if (!m->pre_vote) {
         judge_vote_stored(n, m->term, n->c.proc);
     }
@@ -299,8 +338,9 @@ static void read_request(struct audit_node *n, struct proc_id to, const struct r
     if (m->pre_vote && now != s->quiet_ms && !hurried) {
         audit_rule_always(n->c, now + 1 >= s->quiet_ms + audit_node_election_ms(n),
                           "a node campaigns before its timeout: "
-                          "after %" PRIu64 " ms of %" PRIu64,
-                          now - s->quiet_ms, audit_node_election_ms(n));
+                          "%s asks %s after %" PRIu64 " ms of %" PRIu64,
+                          n->name, audit_node_name(n, to.v), now - s->quiet_ms,
+                          audit_node_election_ms(n));
     }
     s->quiet_ms = now;
     s->campaign_by_ms = 0;
@@ -314,17 +354,22 @@ static void read_vote(struct audit_node *n, struct proc_id to,
 
     audit_rule_always(
         n->c, tells_of(logged, asked) && (logged->value == BALLOT_GRANTED) == m->vote_granted,
-        "a vote is not logged");
+        "a vote is not logged: "
+        "%s %s %s a %s in term %llu, and has logged \"%s\" for a %s in term %" PRId64,
+        n->name, m->vote_granted ? "grants" : "refuses", audit_node_name(n, to.v),
+        vote_word(asked->pre_vote), asked->term, ballot_meaning((enum ballot)logged->value),
+        vote_word(logged->pre_vote), logged->term);
     audit_rule_always(n->c, !m->vote_granted || !n->raft.had_leader || asked->disrupt_leader,
                       "a node that hears its leader votes for another: "
-                      "for %s, %" PRIu64 " ms after it heard %s",
-                      audit_node_name(n, to.v), audit_node_now_ms(n) - n->raft.leader_ms,
+                      "%s votes for %s, %" PRIu64 " ms after it heard %s",
+                      n->name, audit_node_name(n, to.v), audit_node_now_ms(n) - n->raft.leader_ms,
                       audit_node_name(n, n->raft.leader));
     audit_rule_always(
         n->c, m->term >= n->raft.term_before && (!m->vote_granted || m->term == asked->term),
         "a vote has a wrong term: "
-        "%llu; the request has %llu, and the node had %" PRIu64,
-        m->term, asked->term, n->raft.term_before);
+        "%s, which was in term %" PRIu64 ", answers a request of %s for term %llu "
+        "with the term %llu",
+        n->name, n->raft.term_before, audit_node_name(n, to.v), asked->term, m->term);
     if (m->vote_granted && !m->pre_vote) {
         judge_vote_stored(n, m->term, to);
     }
@@ -340,8 +385,9 @@ static void read_snapshot(struct audit_node *n, const struct raft_install_snapsh
                       registry_snapshot_check(m->data.base, m->data.len) == ERR_OK &&
                           m->last_term != 0 && (row == NULL || row->term == m->last_term),
                       "a snapshot is sent with wrong content or a wrong term: "
-                      "it ends with entry %llu of term %llu",
-                      m->last_index, m->last_term);
+                      "%s sends one that ends with entry %llu of term %llu, and its log has the "
+                      "term %" PRIu64 " there (0 if it has no such entry)",
+                      n->name, m->last_index, m->last_term, row != NULL ? row->term : 0);
 }
 
 static void read_timeout_now(struct audit_node *n, struct proc_id to)
@@ -351,8 +397,10 @@ static void read_timeout_now(struct audit_node *n, struct proc_id to)
     if (raft_match_index(&r->raft, to.v, &match) == 0) {
         audit_rule_always(n->c, r->raft.leader_state.transferring == (match == replica_last(r)),
                           "a leader is wrong about whether its successor can take over: "
-                          "%s has entry %llu of %" PRIu64,
-                          audit_node_name(n, to.v), match, replica_last(r));
+                          "%s tells %s to campaign, which has entry %llu of %" PRIu64 ", and %s "
+                          "the handover as begun",
+                          n->name, audit_node_name(n, to.v), match, replica_last(r),
+                          r->raft.leader_state.transferring ? "counts" : "does not count");
     }
 }
 
@@ -367,7 +415,11 @@ static void on_sent(void *context, const struct raft_message *m)
         address = 10 * address + (unsigned)(*digit - '0');
     }
     audit_rule_always(n->c, address == to.v && replica_of(n)->failure == ERR_OK,
-                      "a Raft message has a wrong address, or leaves a failed node");
+                      "a Raft message has a wrong address, or leaves a failed node: "
+                      "%s sends to %s, which has the address %u, at the address %u, and its own "
+                      "state is '%s'",
+                      n->name, audit_node_name(n, to.v), (unsigned)to.v, address,
+                      err_text(replica_of(n)->failure));
 
     audit_paper_sent(n, m);
     switch (m->type) {
@@ -446,7 +498,10 @@ static void note_ballot(struct audit_node *n, struct audit_ballot *last, const s
     const int64_t pause_us =
         (REPLICA_REPEAT_ELECTIONS - 1) * n->audit->topology->timers.raft_election.us;
     audit_rule_always(n->c, !repeats || is.at_us - last->at_us > pause_us,
-                      "a repeated vote or request is logged again");
+                      "a repeated vote or request is logged again: "
+                      "%s logs the same %s for %s in term %" PRId64 " after only %" PRId64 " ms",
+                      n->name, event_word(e->kind), audit_node_name(n, e->peer.v), is.term,
+                      (is.at_us - last->at_us) / 1000);
     *last = is;
 }
 
@@ -457,14 +512,17 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
 
         /* The request may wait for the disk, and leave when its sender has become a spare. */
         audit_rule_always(n->c, !n->peers[e->peer.v].asked.pre_vote || !n->node->spare,
-                          "a spare campaigns");
+                          "a spare campaigns: "
+                          "%s is no member, and asks %s for a pre-vote in term %" PRId64,
+                          n->name, audit_node_name(n, e->peer.v), e->value2);
     } else if (e->kind == EVENT_RAFT_VOTE) {
         const enum ballot reason = (enum ballot)e->value;
         note_ballot(n, &n->peers[e->peer.v].answered, e);
         audit_rule_always(
             n->c, is_true(n, reason) && strstr(e->text, ballot_meaning(reason)) != NULL,
-            "the logged reason for a vote is wrong: it tells %s \"%s\" in term %" PRId64,
-            audit_node_name(n, e->peer.v), ballot_meaning(reason), e->value2);
+            "the logged reason for a vote is wrong: "
+            "%s tells %s \"%s\" in term %" PRId64,
+            n->name, audit_node_name(n, e->peer.v), ballot_meaning(reason), e->value2);
     } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
                e->kind == EVENT_RAFT_FOLLOWER) {
         audit_followers_traced(n, e);
@@ -483,8 +541,8 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
                           raft->follower_state.current_leader.id == s->leader &&
                               raft->current_term == s->leader_term,
                           "a follower keeps a leader that it has lost, or one of an earlier term: "
-                          "it follows %s in term %llu, and last heard %s in term %" PRIu64,
-                          audit_node_name(n, raft->follower_state.current_leader.id),
+                          "%s follows %s in term %llu, and last heard %s in term %" PRIu64,
+                          n->name, audit_node_name(n, raft->follower_state.current_leader.id),
                           raft->current_term, audit_node_name(n, s->leader), s->leader_term);
     }
     if (s->campaign_by_ms == 0) {
@@ -498,8 +556,8 @@ void audit_raft_turn(struct audit_node *n, struct instant now)
     }
     audit_rule_always(n->c, (uint64_t)now.us / 1000 <= s->campaign_by_ms,
                       "a voter that has lost its leader misses its turn to campaign: "
-                      "by %" PRIu64 " ms",
-                      (uint64_t)now.us / 1000 - s->campaign_by_ms);
+                      "%s is %" PRIu64 " ms late, after the leader of term %" PRIu64 " has gone",
+                      n->name, (uint64_t)now.us / 1000 - s->campaign_by_ms, s->leader_term);
 }
 
 void audit_raft_look(struct audit_node *n)
@@ -511,31 +569,50 @@ void audit_raft_look(struct audit_node *n)
     audit_rule_always(n->c,
                       raft->election_timeout == audit_node_election_ms(n) &&
                           raft->heartbeat_timeout == duration_to_ms(t->timers.raft_heartbeat),
-                      "libraft does not run on the site's timers");
+                      "libraft does not run on the site's timers: "
+                      "%s has an election timeout of %u ms and a heartbeat of %u ms, instead of "
+                      "%" PRIu64 " and %" PRId64,
+                      n->name, raft->election_timeout, raft->heartbeat_timeout,
+                      audit_node_election_ms(n), duration_to_ms(t->timers.raft_heartbeat));
     audit_rule_always(n->c,
                       raft->install_snapshot_timeout ==
                               REPLICA_INSTALL_ELECTIONS * raft->election_timeout &&
                           raft->max_catch_up_round_duration ==
                               REPLICA_CATCH_UP_ELECTIONS * raft->election_timeout,
-                      "libraft waits for a follower for a wrong time");
-    audit_rule_always(n->c,
-                      raft->legacy.snapshot_threshold <= r->snapshot_every &&
-                          raft->legacy.snapshot_trailing <=
-                              max(r->snapshot_every, t->raft.snapshot_keeps) &&
-                          raft->capacity_threshold > 0,
-                      "libraft may fill the disk");
+                      "libraft waits for a follower for a wrong time: "
+                      "%s allows %u ms for a snapshot and %u ms for a round of catching up, "
+                      "instead of %u and %u",
+                      n->name, raft->install_snapshot_timeout, raft->max_catch_up_round_duration,
+                      REPLICA_INSTALL_ELECTIONS * raft->election_timeout,
+                      REPLICA_CATCH_UP_ELECTIONS * raft->election_timeout);
+    audit_rule_always(
+        n->c,
+        raft->legacy.snapshot_threshold <= r->snapshot_every &&
+            raft->legacy.snapshot_trailing <= max(r->snapshot_every, t->raft.snapshot_keeps) &&
+            raft->capacity_threshold > 0,
+        "libraft may fill the disk: "
+        "%s has a snapshot threshold of %u (at most %u), a trail of %u (at most "
+        "%u), and a reserve of %u KiB (not 0)",
+        n->name, raft->legacy.snapshot_threshold, r->snapshot_every, raft->legacy.snapshot_trailing,
+        max(r->snapshot_every, t->raft.snapshot_keeps), (unsigned)raft->capacity_threshold);
     audit_rule_always(n->c,
                       raft->configuration_uncommitted_index == 0 ||
                           raft->configuration_uncommitted_index > replica_applied(r),
-                      "an applied change of the members counts as open");
+                      "an applied change of the members counts as open: "
+                      "%s takes entry %llu for uncommitted, and has applied entry %" PRIu64,
+                      n->name, raft->configuration_uncommitted_index, replica_applied(r));
 
     audit_rule_always(n->c, strtoul(raft->address, NULL, 10) == raft->id,
-                      "a node has the address of another");
+                      "a node has the address of another: "
+                      "%s has the id %llu, and the address %s",
+                      n->name, raft->id, raft->address);
 
     if (raft->state == RAFT_LEADER) {
-
         audit_rule_always(n->c, r->led_since == n->raft.elected_ms || n->raft.elected_ms == 0,
-                          "a leader is wrong about the time of its election");
+                          "a leader is wrong about the time of its election: "
+                          "%s won term %llu at %" PRIu64 " ms by its clock, and believes that it "
+                          "was at %" PRIu64 " ms",
+                          n->name, raft->current_term, n->raft.elected_ms, r->led_since);
         audit_followers_look(n, r);
     }
 }

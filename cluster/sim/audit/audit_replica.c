@@ -2,6 +2,7 @@
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/memory.h"
+#include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/registry/registry_row.h"
 #include "node/replica/member_read.h"
@@ -19,14 +20,14 @@ static void look_at_rows(struct audit_case c, const struct registry *r)
     for (uint32_t i = 0; i < r->forwards_n; i++) {
         audit_rule_safety(c, registry_forward(r, r->forwards[i].number) == r->forwards[i].to,
                           "a forward cannot be found: "
-                          "that of %s",
-                          r->forwards[i].number);
+                          "%s has one for %s in row %u, and its lookup misses that row",
+                          audit_rule_name(c), r->forwards[i].number, i);
     }
     for (uint32_t i = 0; i < r->settings_n; i++) {
         audit_rule_safety(c, registry_config(r, r->settings[i].key) == r->settings[i].value,
                           "a setting cannot be found: "
-                          "%s",
-                          r->settings[i].key);
+                          "%s has the setting %s in row %u, and its lookup misses that row",
+                          audit_rule_name(c), r->settings[i].key, i);
     }
 }
 
@@ -35,8 +36,9 @@ static void look_at_snapshot(struct audit *a, struct audit_case c, const struct 
 {
     audit_rule_safety(c, r->hash == registry_row_hash(r),
                       "the registry's hash is not that of its rows: "
-                      "at entry %" PRIu64,
-                      r->applied);
+                      "%s has the hash %" PRIx64 " after entry %" PRIu64 ", and its rows give "
+                      "%" PRIx64,
+                      audit_rule_name(c), r->hash, r->applied, registry_row_hash(r));
 
     const size_t room = registry_snapshot_room(r);
     uint8_t *bytes = memory_bytes(room);
@@ -50,8 +52,11 @@ static void look_at_snapshot(struct audit *a, struct audit_case c, const struct 
     audit_rule_safety(
         c, err == ERR_OK && registry_row_hash(a->copy) == r->hash && a->copy->applied == r->applied,
         "a snapshot does not restore the registry: "
-        "that of entry %" PRIu64,
-        r->applied);
+        "%s takes one of entry %" PRIu64 " with %u %s, and reading it back gives "
+        "'%s', entry %" PRIu64 " and %u",
+        audit_rule_name(c), r->applied, r->forwards_n,
+        plural_of(r->forwards_n, "forward", "forwards"), err_text(err), a->copy->applied,
+        a->copy->forwards_n);
     free(bytes);
 }
 
@@ -67,17 +72,29 @@ static void look_at_devices(struct audit *a, const struct node *n)
                 c,
                 owner->up && owner->service_up[SERVICE_CALLMANAGER] &&
                     incarnation_eq(owner->service[SERVICE_CALLMANAGER], d->incarnation),
-                "a device belongs to a CallManager that the registry has as ended");
+                "a device belongs to a CallManager that the registry has as ended: "
+                "%s has %s as the owner of device %u, after entry %" PRIu64,
+                audit_rule_name(c), topology_name(a->topology, d->owner), i + 1,
+                n->registry.applied);
         }
 
         if (view != &n->registry && n->callmanager.running) {
             audit_rule_eventually(c, AUDIT_CLEAR, proc_id_eq(view->devices[i].owner, d->owner),
-                                  "the island and the registry differ about an owner");
+                                  "the island and the registry differ about an owner: "
+                                  "%s has %s as that of device %u in its island, and %s in its "
+                                  "registry",
+                                  audit_rule_name(c),
+                                  topology_name(a->topology, view->devices[i].owner), i + 1,
+                                  topology_name(a->topology, d->owner));
             audit_rule_eventually(c, AUDIT_CLEAR, n->island.devices[i + 1].in_flight == 0,
-                                  "the island waits for Raft for ever");
+                                  "the island waits for Raft for ever: "
+                                  "%s still has a command for device %u in flight",
+                                  audit_rule_name(c), i + 1);
             audit_rule_eventually(c, AUDIT_CLEAR,
                                   !island_is_provisional(&n->island, (struct device_id){i + 1}),
-                                  "a registration stays provisional");
+                                  "a registration stays provisional: "
+                                  "%s has not got that of device %u into the registry",
+                                  audit_rule_name(c), i + 1);
         }
     }
 }
@@ -93,21 +110,33 @@ static void look_at_lives(struct audit *a, const struct node *leader)
         const struct registry_node *row = &leader->registry.nodes[id.v - 1];
 
         audit_rule_soon(c, AUDIT_CLEAR, n != NULL || !row->up,
-                        "the registry has a dead node as up");
+                        "the registry has a dead node as up: "
+                        "%s is down, and the leader %s has not recorded that",
+                        audit_rule_name(c), topology_name(a->topology, leader->config.self));
         if (n == NULL) {
             continue;
         }
 
         for (enum service s = SERVICE_NONE + 1; s < SERVICE_COUNT; s++) {
             audit_rule_eventually(c, AUDIT_CLEAR, row->service_up[s] == n->services[s].up,
-                                  "the registry is wrong about a service");
+                                  "the registry is wrong about a service: "
+                                  "%s has its %s %s, and the leader %s has recorded the opposite",
+                                  audit_rule_name(c), service_text(s),
+                                  n->services[s].up ? "up" : "down",
+                                  topology_name(a->topology, leader->config.self));
         }
 
         const bool spare = members_of(replica_members(r), id) == MEMBERSHIP_SPARE;
         audit_rule_eventually(c, AUDIT_CLEAR, n->spare == spare,
-                              "a node is wrong about being a member");
+                              "a node is wrong about being a member: "
+                              "%s takes itself for %s, and the leader %s has it as a %s",
+                              audit_rule_name(c), n->spare ? "a spare" : "a member",
+                              topology_name(a->topology, leader->config.self),
+                              membership_text(members_of(replica_members(r), id)));
         audit_rule_eventually(c, AUDIT_CLEAR, spare || proc_set_has(replica_progress_heard(r), id),
-                              "the leader does not hear a member");
+                              "the leader does not hear a member: "
+                              "%s runs, and the leader %s has no answer from it",
+                              audit_rule_name(c), topology_name(a->topology, leader->config.self));
     }
 }
 
@@ -119,40 +148,50 @@ static void look_at_member(struct audit *a, const struct node *n)
 
     audit_rule_safety(c, m->lease_until.us <= now.us + a->topology->timers.lease_grant.us,
                       "a lease is longer than a grant: "
-                      "%" PRId64 " ms against %" PRId64 " ms",
-                      (m->lease_until.us - now.us) / 1000,
+                      "%s holds one of %" PRId64 " ms against %" PRId64 " ms",
+                      audit_rule_name(c), (m->lease_until.us - now.us) / 1000,
                       a->topology->timers.lease_grant.us / 1000);
     if (n->spare || !proc_id_some(a->leader)) {
         return;
     }
-    audit_rule_eventually(c, AUDIT_CLEAR, m->leased, "a member gets no lease");
+    audit_rule_eventually(c, AUDIT_CLEAR, m->leased,
+                          "a member gets no lease: "
+                          "%s has none, although %s leads",
+                          audit_rule_name(c), topology_name(a->topology, a->leader));
     audit_rule_eventually(c, AUDIT_CLEAR, !m->replica.rejoin.abstains,
                           "a node that lost its disk does not vote again: "
-                          "it has entry %" PRIu64 ", and needs %" PRIu64,
-                          replica_last(&m->replica), m->replica.rejoin.committed);
+                          "%s has entry %" PRIu64 ", and needs %" PRIu64,
+                          audit_rule_name(c), replica_last(&m->replica),
+                          m->replica.rejoin.committed);
 
     const uint64_t last = replica_last(&a->procs[a->leader.v].parts.node->member.replica);
     c.subject = replica_applied(&m->replica);
     audit_rule_eventually(c, AUDIT_CLEAR, c.subject >= last,
                           "a replica stays behind: "
-                          "it has applied entry %" PRIu64 ", and the leader has %" PRIu64,
-                          c.subject, last);
+                          "%s has applied entry %" PRIu64 ", and the leader %s has entry %" PRIu64,
+                          audit_rule_name(c), c.subject, topology_name(a->topology, a->leader),
+                          last);
 
     /* Retries would hide a lost request or answer, so the first try must succeed. */
     const int64_t since_us = now.us - a->topology->timers.raft_election.us / 2;
     audit_rule_when(c, AUDIT_HEALED,
                     m->head == m->tail || m->queue[m->head % MEMBER_QUEUE_MAX].since.us > since_us,
-                    "a command waits although all is well");
+                    "a command waits although all is well: "
+                    "%s has kept one for %" PRId64 " ms",
+                    audit_rule_name(c),
+                    (now.us - m->queue[m->head % MEMBER_QUEUE_MAX].since.us) / 1000);
     audit_rule_when(c, AUDIT_HEALED, m->reads_n == 0 || member_read_at(m, 0)->since.us > since_us,
-                    "a read waits although all is well");
+                    "a read waits although all is well: "
+                    "%s has kept one for %" PRId64 " ms",
+                    audit_rule_name(c), (now.us - member_read_at(m, 0)->since.us) / 1000);
 
     c.subject = replica_snapshot(&m->replica);
     audit_rule_eventually(c, AUDIT_CLEAR,
                           replica_applied(&m->replica) <=
                               c.subject + 2 * (uint64_t)m->replica.snapshot_every,
                           "the log is not compacted: "
-                          "the snapshot is at entry %" PRIu64 ", and entry %" PRIu64 " is applied",
-                          c.subject, replica_applied(&m->replica));
+                          "%s has a snapshot of entry %" PRIu64 ", and has applied entry %" PRIu64,
+                          audit_rule_name(c), c.subject, replica_applied(&m->replica));
 }
 
 static void compare_replicas(struct audit *a, const struct node *n, const struct node *other)
@@ -161,26 +200,28 @@ static void compare_replicas(struct audit *a, const struct node *n, const struct
     const struct replica *own = &n->member.replica;
     const struct replica *theirs = &other->member.replica;
     const char *name = topology_name(a->topology, other->config.self);
-    char voters[MEMBERS_NAMES_LEN], their_voters[MEMBERS_NAMES_LEN];
+    char names[4][MEMBERS_NAMES_LEN];
 
     if (replica_last(own) == replica_last(theirs) &&
         replica_seam_last_term(own) == replica_seam_last_term(theirs)) {
-        audit_rule_always(
-            c, members_eq(replica_members(own), replica_members(theirs)),
-            "equal logs give different members: "
-            "after entry %" PRIu64 " it has the voters %s and %u standbys, and %s has %s and %u",
-            replica_last(own), members_names(a->topology, replica_members(own).voters, voters),
-            members_count(replica_members(own).standbys), name,
-            members_names(a->topology, replica_members(theirs).voters, their_voters),
-            members_count(replica_members(theirs).standbys));
+        audit_rule_always(c, members_eq(replica_members(own), replica_members(theirs)),
+                          "equal logs give different members: "
+                          "after entry %" PRIu64 ", %s has the voters %s and the standbys %s, and "
+                          "%s has %s and %s",
+                          replica_last(own), audit_rule_name(c),
+                          members_names(a->topology, replica_members(own).voters, names[0]),
+                          members_names(a->topology, replica_members(own).standbys, names[1]), name,
+                          members_names(a->topology, replica_members(theirs).voters, names[2]),
+                          members_names(a->topology, replica_members(theirs).standbys, names[3]));
     }
     if (replica_applied(own) == replica_applied(theirs)) {
         audit_rule_always(c, n->registry.hash == other->registry.hash,
                           "equal entries give different registries: "
-                          "after entry %" PRIu64 " it has %u forwards and the hash %" PRIx64
-                          ", and %s has %u and %" PRIx64,
-                          replica_applied(own), n->registry.forwards_n, n->registry.hash, name,
-                          other->registry.forwards_n, other->registry.hash);
+                          "after entry %" PRIu64 ", %s has %u %s and the hash %" PRIx64 ", and %s "
+                          "has %u and %" PRIx64,
+                          replica_applied(own), audit_rule_name(c), n->registry.forwards_n,
+                          plural_of(n->registry.forwards_n, "forward", "forwards"),
+                          n->registry.hash, name, other->registry.forwards_n, other->registry.hash);
     }
 }
 

@@ -5,6 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+const char *audit_rule_name(struct audit_case c)
+{
+    return topology_name(c.rules->topology, c.proc);
+}
+
 void audit_rule_break(struct audit_case c, const char *condition, const char *rule, ...)
 {
     struct audit_rules *r = c.rules;
@@ -32,14 +37,14 @@ void audit_rule_break(struct audit_case c, const char *condition, const char *ru
     } else if (shows_condition) {
         snprintf(end, room, ": the audit expected `%s`", condition);
     }
-    snprintf(r->broken, sizeof r->broken, "%s at %" PRId64 " ms: %.440s",
-             topology_name(r->topology, c.proc), *r->now_us / 1000, said);
+    snprintf(r->broken, sizeof r->broken, "%s at %" PRId64 " ms: %.440s", audit_rule_name(c),
+             *r->now_us / 1000, said);
 }
 
-/* The slot depends on the text, not on its address, so that every build judges the same cases. */
+/* The slot depends on the rule's words, not their address, so every build judges the same cases. */
 static size_t slot_of(struct audit_case c, const char *rule)
 {
-    const uint64_t sum = checksum_bytes(CHECKSUM_BEGIN + c.proc.v, rule, strlen(rule));
+    const uint64_t sum = checksum_bytes(CHECKSUM_BEGIN + c.proc.v, rule, strcspn(rule, ":"));
     return (checksum_number(sum, (int64_t)c.subject) >> 16) % AUDIT_RULE_SLOTS;
 }
 

@@ -1,8 +1,11 @@
 /* audit_rule: when a rule of the audit must hold, and how long it may be broken.
  *
  * A rule is a format for printf that says what is wrong if it is broken. After a colon it names the
- * values that were compared: "the commit index falls: from %llu to %llu". They are computed only if
- * the rule is broken. A rule without values is told with the source text of its condition. */
+ * values that were compared: "a lease is too long: %u ms against %u". They are computed only if
+ * the rule is broken. A rule without values is told with the source text of its condition.
+ *
+ * The words before the colon identify the rule. Around Raft, the values are a sentence that names
+ * the server: "S2 holds one of 900 ms". tests/lint/source.py requires that. */
 #ifndef CLUSTER_SIM_AUDIT_AUDIT_RULE_H
 #define CLUSTER_SIM_AUDIT_AUDIT_RULE_H
 
@@ -53,6 +56,9 @@ struct audit_rules {
     struct check_example example;    /* its finding is the rule without the values */
     bool of_raft;
 };
+
+/* The name of the process that the case is about. */
+const char *audit_rule_name(struct audit_case c);
 
 /* Begin a look, and judge the debts. */
 void audit_rule_look(struct audit_rules *r, enum audit_calm calm);
