@@ -128,6 +128,7 @@ void audit_node_turn(struct audit *a, struct proc_id proc, struct instant now)
         return;
     }
 
+    audit_paper_turn(n);
     audit_commit_judge(n);
     if (n->node->again) {
         return;

@@ -70,6 +70,8 @@ struct audit_paper {
     bool keeps_timer;       /* the message gives it no reason to begin anew */
 
     uint64_t votes, votes_in; /* who has voted for it in that term */
+    uint64_t voted, voted_in; /* whom it has last given its own vote, since it started */
+    uint64_t terms_judged;    /* the entry up to which the terms of its log are known not to fall */
 
     /* Its latest reads, by their tags, with what any node had committed when each began. */
     struct audit_read {
@@ -162,6 +164,7 @@ void audit_paper_sent(struct audit_node *n, const struct raft_message *m);
 void audit_paper_truncated(struct audit_node *n, uint64_t index);
 void audit_paper_handled(struct audit_node *n);
 void audit_paper_leads(struct audit_node *n, uint64_t commit_before);
+void audit_paper_turn(struct audit_node *n);
 void audit_paper_ordered(struct audit_node *n);
 void audit_paper_read(struct audit_node *n, uint64_t tag, uint64_t index);
 

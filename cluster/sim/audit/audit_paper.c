@@ -3,6 +3,7 @@
  * after several further faults, so this finds the mistake itself. */
 #include "cluster/sim/audit/audit_parts.h"
 
+#include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 #include "node/replica/member_read.h"
@@ -79,12 +80,29 @@ static void judge_grant(const struct audit_node *n, const struct raft_request_vo
         m->last_log_term);
 }
 
+/* RAFT-1 sees a second vote only if both candidates win, and cannot tell whose fault that is. */
+static void judge_single_vote(struct audit_node *n, uint64_t term, uint64_t candidate)
+{
+    struct audit_paper *s = &n->paper;
+    audit_rule_safety(n->c, term != s->voted_in || candidate == s->voted,
+                      "a server votes twice in a term: "
+                      "%s voted twice in term %" PRIu64 ": for %s, and then for %s",
+                      n->name, term, audit_node_name(n, s->voted), audit_node_name(n, candidate));
+    s->voted = candidate;
+    s->voted_in = term;
+}
+
 void audit_paper_sent(struct audit_node *n, const struct raft_message *m)
 {
     const struct raft_message *in = &n->raft.in;
     if (m->type == RAFT_REQUEST_VOTE_RESULT && m->request_vote_result.vote_granted) {
         n->paper.keeps_timer = false;
         judge_grant(n, &in->request_vote);
+        if (!m->request_vote_result.pre_vote) {
+            judge_single_vote(n, m->request_vote_result.term, m->server_id);
+        }
+    } else if (m->type == RAFT_REQUEST_VOTE && !m->request_vote.pre_vote) {
+        judge_single_vote(n, m->request_vote.term, n->c.proc.v);
     } else if (m->type == RAFT_APPEND_ENTRIES_RESULT && m->append_entries_result.rejected == 0 &&
                in->type == RAFT_APPEND_ENTRIES) {
         judge_acceptance(n, &in->append_entries);
@@ -158,6 +176,33 @@ void audit_paper_leads(struct audit_node *n, uint64_t commit_before)
                       "%s appends the change as entry %" PRIu64 " of term %" PRIu64 ", and its "
                       "last committed entry is %" PRIu64 " of term %" PRIu64,
                       n->name, change, term, commit, commit_term);
+}
+
+/* The term of the entry before the listed ones is known only if a snapshot ends with it. */
+static uint64_t listed_term(const struct replica *r, uint64_t index)
+{
+    const struct replica_log_row *row = replica_log_row(&r->log, index);
+    return row != NULL ? row->term : replica_seam_term_at(r, index);
+}
+
+/* Raft cannot produce a log whose terms fall, and a vote compares only the last entries of two
+ * logs. The first turn judges the log that was loaded from the disk, and later ones what is new. */
+void audit_paper_turn(struct audit_node *n)
+{
+    const struct replica *r = replica_of(n);
+    if (!r->running || r->failure != ERR_OK) {
+        return;
+    }
+
+    for (uint64_t i = max(n->paper.terms_judged + 1, r->log.first); i < r->log.next; i++) {
+        audit_rule_safety(
+            n->c, listed_term(r, i) >= listed_term(r, i - 1),
+            "the terms in a log fall: "
+            "%s %s entry %" PRIu64 " of term %" PRIu64 " after entry %" PRIu64 " of term %" PRIu64,
+            n->name, n->paper.terms_judged == 0 ? "starts from a disk that has" : "has", i,
+            listed_term(r, i), i - 1, listed_term(r, i - 1));
+    }
+    n->paper.terms_judged = r->log.next - 1;
 }
 
 void audit_paper_ordered(struct audit_node *n)

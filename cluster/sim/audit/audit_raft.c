@@ -193,6 +193,8 @@ static void on_truncated(void *context, uint64_t index)
 {
     struct audit_node *n = context;
     const struct event *e = &n->last[EVENT_RAFT_TRUNCATED];
+    n->paper.terms_judged = min(n->paper.terms_judged, index - 1);
+
     if (n->raft.in.type == RAFT_APPEND_ENTRIES && index <= n->raft.last_before) {
         audit_paper_truncated(n, index);
         audit_rule_always(n->c,
