@@ -32,7 +32,7 @@ struct sim_life {
     bool stopped;
     struct sim_raft_options options;
     struct replica_watch watch;
-    struct raft_tracer bug;
+    struct sim_bug_plant plant;
 };
 
 /* The secret of a simulated SIP phone is its user name. */
@@ -52,6 +52,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
 
     struct sim_raft_config raft = {.self = c->self,
                                    .disk = c->disk,
+                                   .plant = &l->plant,
                                    .seed = c->seed + c->raft.timer_seed * SEED_STRIDE,
                                    .context = c->context,
                                    .now = c->now,
@@ -93,9 +94,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     if (c->raft.batch > 0) {
         raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
     }
-    if (c->raft.counts_old_terms) {
-        sim_bug_plant(replica, &l->bug);
-    }
+    sim_bug_plant_init(&l->plant, c->raft.bug, &l->node->member);
 }
 
 struct sim_life *sim_life_new(const struct sim_life_config *c)
@@ -211,6 +210,14 @@ void sim_life_free(struct sim_life **life)
 
 /* -- libraft. -- */
 
+static void poll_node(struct sim_life *l, struct instant now)
+{
+    node_poll(l->node, now);
+    if (sim_bug_plant_polled(&l->plant)) {
+        node_poll(l->node, now);
+    }
+}
+
 struct instant sim_life_raft_deadline(const struct sim_life *l)
 {
     return l->raft != NULL ? sim_raft_deadline(l->raft) : INSTANT_NEVER;
@@ -234,27 +241,27 @@ bool sim_life_raft_turn(struct sim_life *l, struct instant now)
         return false;
     }
     sim_raft_tick(l->raft, now);
-    node_poll(l->node, now);
+    poll_node(l, now);
     return true;
 }
 
 void sim_life_raft_poll(struct sim_life *l, struct instant now)
 {
-    node_poll(l->node, now);
+    poll_node(l, now);
 }
 
 void sim_life_raft_receive(struct sim_life *l, struct instant now, struct proc_id from,
                            const uint8_t *bytes, size_t len)
 {
-    /* The simulated process ends instead of the simulator. */
-    if (l->options.counts_old_terms &&
+    /* In the lesson on Figure 8, a server ends when it learns that its commit was wrong. */
+    if (l->options.bug == SIM_BUG_COUNTS_OLD_TERMS &&
         sim_bug_plant_is_fatal(&l->node->member.replica, bytes, len)) {
         l->node->ended = true;
         return;
     }
 
     sim_raft_receive(l->raft, now, from, bytes, len);
-    node_poll(l->node, now);
+    poll_node(l, now);
 }
 
 void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc_id peer, bool up)
@@ -264,7 +271,7 @@ void sim_life_raft_connected(struct sim_life *l, struct instant now, struct proc
         sim_raft_lost(l->raft, peer);
         node_peer_lost(l->node, now, peer);
     }
-    node_poll(l->node, now);
+    poll_node(l, now);
 }
 
 void sim_life_raft_may_send(struct sim_life *l, struct proc_id peer)
@@ -276,5 +283,5 @@ void sim_life_raft_lost(struct sim_life *l, struct instant now, struct proc_id p
 {
     sim_raft_lost(l->raft, peer);
     node_peer_lost(l->node, now, peer);
-    node_poll(l->node, now);
+    poll_node(l, now);
 }

@@ -1,5 +1,6 @@
 #include "cluster/sim/sim_raft.h"
 
+#include "cluster/sim/sim_bug_plant.h"
 #include "cluster/sim/sim_message.h"
 #include "node/base/memory.h"
 #include "node/base/plant.h"
@@ -202,6 +203,11 @@ static int io_set_term(struct raft_io *io, raft_term term)
 
 static int io_set_vote(struct raft_io *io, raft_id id)
 {
+    const struct sim_bug_plant *plant = of(io)->config.plant;
+    if (plant != NULL && !sim_bug_plant_stores_vote(plant)) {
+        return 0;
+    }
+
     block(of(io));
     return record_failure(of(io), sim_disk_set_vote(of(io)->config.disk, id));
 }
@@ -353,7 +359,11 @@ void sim_raft_receive(struct sim_raft *r, struct instant, struct proc_id from, c
     if (r->tap.context != NULL) {
         r->tap.received(r->tap.context, &message);
     }
-    r->recv(&r->io, &message);
+    if (r->config.plant != NULL) {
+        sim_bug_plant_receive(r->config.plant, r->recv, &message);
+    } else {
+        r->recv(&r->io, &message);
+    }
     if (r->tap.context != NULL) {
         r->tap.handled(r->tap.context);
     }

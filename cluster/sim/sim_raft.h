@@ -26,12 +26,14 @@
 
 struct raft_io;
 struct raft_message;
+struct sim_bug_plant;
 struct sim_raft;
 
 struct sim_raft_config {
     struct proc_id self;
-    struct sim_disk *disk; /* borrowed until sim_raft_free */
-    uint64_t seed;         /* use a new seed for each start, or elections repeat */
+    struct sim_disk *disk;             /* borrowed until sim_raft_free */
+    uint64_t seed;                     /* use a new seed for each start, or elections repeat */
+    const struct sim_bug_plant *plant; /* borrowed; may be NULL */
     void *context;
     /* The clock of the process, the same as in every `now` below. It may drift, and jump forward;
      * it does not go back. */

@@ -545,7 +545,7 @@ static struct sim_raft_options raft_options(const struct scenario_sim *sim)
         .latency = {max(scenario_entries_us(s->raft_latency), 0)},
         .batch = s->raft_batch,
         .hurries_members = sim->setup.is_timed,
-        .counts_old_terms = s->raft_bug == SCENARIO_BUG_COUNTS_OLD_TERMS,
+        .bug = s->raft_bug == SCENARIO_BUG_NONE ? SIM_BUG_NONE : SIM_BUG_COUNTS_OLD_TERMS,
         .timers_held = &sim->phases.state.pace.timers_held,
         .timer_seed = sim->setup.has_one_answer ? sim->options->seed : 0};
 }
