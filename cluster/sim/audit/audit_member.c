@@ -578,7 +578,8 @@ void audit_member_turn(struct audit_node *n, struct instant now)
 
     audit_rule_safety(n->c, s->changes == 0 && m->reads_n + s->reads >= s->pending_reads,
                       "the roles are not told of a change or a read: "
-                      "%s has %u untold %s, and of its %u %s it has ended %u and kept %u",
+                      "%s has not told them of %u %s; it had %u %s pending, has ended %u, and "
+                      "keeps %u",
                       n->name, s->changes, plural_of(s->changes, "change", "changes"),
                       s->pending_reads, plural_of(s->pending_reads, "read", "reads"), s->reads,
                       m->reads_n);

@@ -61,8 +61,8 @@ static void judge_acceptance(const struct audit_node *n, const struct raft_appen
 
     audit_rule_safety(n->c, n->paper.previous_term == m->prev_log_term,
                       "a follower accepts a message whose previous entry it lacks: "
-                      "%s accepts one of %s in which entry %llu has the term %llu, and its own "
-                      "log has the term %" PRIu64 " there (0 if it has no such entry)",
+                      "%s accepts a message of %s in which entry %llu has the term %llu, and its "
+                      "own log has the term %" PRIu64 " there (0 if it has no such entry)",
                       n->name, audit_node_name(n, n->raft.in.server_id), m->prev_log_index,
                       m->prev_log_term, n->paper.previous_term);
 }

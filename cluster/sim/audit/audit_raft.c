@@ -105,7 +105,8 @@ static void judge_abstention(const struct audit_node *n, const struct raft *raft
     const bool votes = !replica_of(n)->rejoin.abstains;
     audit_rule_safety(n->c, !votes || s->refilled,
                       "a node that lost its disk votes before it has stored the log: "
-                      "%s has stored entry %llu, and needs %" PRIu64,
+                      "%s has stored entry %llu, and needs entry %" PRIu64 " (0 if no leader has "
+                      "told it yet)",
                       n->name, raft->last_stored, replica_of(n)->rejoin.committed);
     audit_rule_always(n->c, votes || !s->refilled,
                       "a node that lost its disk abstains although it has stored the log: "
@@ -523,8 +524,13 @@ void audit_raft_traced(struct audit_node *n, const struct event *e)
         audit_rule_always(
             n->c, is_true(n, reason) && strstr(e->text, ballot_meaning(reason)) != NULL,
             "the logged reason for a vote is wrong: "
-            "%s tells %s \"%s\" in term %" PRId64,
-            n->name, audit_node_name(n, e->peer.v), ballot_meaning(reason), e->value2);
+            "%s tells %s \"%s\" in term %" PRId64 "; it is a %s, its log ends with "
+            "entry %" PRIu64 " of term %" PRIu64 ", and that of the candidate with "
+            "entry %llu of term %llu",
+            n->name, audit_node_name(n, e->peer.v), ballot_meaning(reason), e->value2,
+            membership_text(replica_members_own(replica_of(n))), replica_last(replica_of(n)),
+            replica_seam_last_term(replica_of(n)), n->raft.in.request_vote.last_log_index,
+            n->raft.in.request_vote.last_log_term);
     } else if (e->kind == EVENT_RAFT_CAUGHT_UP || e->kind == EVENT_RAFT_PROGRESS ||
                e->kind == EVENT_RAFT_FOLLOWER) {
         audit_followers_traced(n, e);

@@ -160,7 +160,8 @@ static void look_at_member(struct audit *a, const struct node *n)
                           audit_rule_name(c), topology_name(a->topology, a->leader));
     audit_rule_eventually(c, AUDIT_CLEAR, !m->replica.rejoin.abstains,
                           "a node that lost its disk does not vote again: "
-                          "%s has entry %" PRIu64 ", and needs %" PRIu64,
+                          "%s has entry %" PRIu64 ", and needs entry %" PRIu64 " (0 if no leader "
+                          "has told it yet)",
                           audit_rule_name(c), replica_last(&m->replica),
                           m->replica.rejoin.committed);
 
