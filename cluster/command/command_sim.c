@@ -97,7 +97,7 @@ static struct failure *add_failure(struct range *r, uint64_t seed)
 static bool must_pass(const struct range *r)
 {
     const struct scenario *s = r->ask.scenario;
-    return s != NULL && !scenario_is_drawn(s) && (s->actions_count == 0 || r->verdict.unplayed);
+    return s != NULL && !s->drawn && (s->actions_count == 0 || r->verdict.unplayed);
 }
 
 static size_t count_failed(const struct range *r)

@@ -59,6 +59,7 @@ rehome_library(sim
         sim_probe.c
         sim_media.c
         sim_members.c
+        sim_orders.c
         sim_merge.c
         sim_message.c
         sim_net.c

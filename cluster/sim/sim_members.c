@@ -5,7 +5,6 @@
 #include <stdio.h>
 
 #define ASK_US_MAX 200000 /* between two steps; long enough for other faults to interleave */
-#define HURRIED_US 10000
 #define ORDER_ID   UINT64_MAX
 
 void sim_members_init(struct sim_members *s, struct sim_shared *shared,
@@ -95,10 +94,7 @@ static void schedule_turn(struct sim_members *s)
 {
     struct sim_shared *g = s->shared;
     if (!s->awake && (s->leaving | s->joining | s->to_empty) != 0) {
-        /* In an exercise, each entry of a change gets everywhere before the next. */
-        const bool is_slow = g->raft.timers_held != NULL && *g->raft.timers_held;
-        const int64_t most_us = g->raft.hurries_members ? HURRIED_US : ASK_US_MAX;
-        const int64_t us = is_slow ? ASK_US_MAX : rand_between(&g->rand, 1, most_us);
+        const int64_t us = rand_between(&g->rand, 1, ASK_US_MAX);
         s->awake = true;
         sim_heap_push(&g->heap, g->heap.now_us + us, on_turn, s, NULL, 0);
     }

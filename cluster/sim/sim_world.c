@@ -68,6 +68,7 @@ static void on_answer(void *context, struct proc_id from, const struct msg *msg)
 {
     struct sim_world *w = context;
     sim_members_answer(&w->members, msg);
+    sim_orders_answer(&w->member_orders, msg);
     sim_probe_answer(&w->probe, from, msg);
     if (w->config.answer != NULL) {
         w->config.answer(w->config.context, from, msg);
@@ -157,6 +158,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     w->phones = sim_phones_new(g, config->seed << 32 | config->seed >> 32, config->sip_vices);
 
     sim_members_init(&w->members, g, w->procs);
+    sim_orders_init(&w->member_orders, g, w->procs);
     sim_probe_init(&w->probe, &(struct sim_probe_config){.topology = config->topology,
                                                          .heap = &g->heap,
                                                          .context = w,
@@ -191,6 +193,7 @@ void sim_world_free(struct sim_world **world)
 
     sim_era_deinit(&w->era);
     audit_free(&w->shared.audit);
+    sim_orders_deinit(&w->member_orders);
     sim_phones_free(&w->phones);
     sim_wires_free(&w->shared.wires);
     sim_net_free(&w->shared.net);
@@ -267,9 +270,23 @@ void sim_world_change_member(struct sim_world *w, struct proc_id node, bool vote
     }
 }
 
+uint32_t sim_world_order_member(struct sim_world *w, struct proc_id leader, struct proc_id node,
+                                enum membership wanted)
+{
+    audit_faults(w->shared.audit, &w->fault_ids);
+    return sim_orders_give(&w->member_orders, leader, node, wanted);
+}
+
+const struct sim_orders_one *sim_world_member_order(const struct sim_world *w, uint32_t order)
+{
+    ASSERT(order < w->member_orders.n);
+    return &w->member_orders.all[order];
+}
+
 bool sim_world_is_changing(const struct sim_world *w, struct proc_id node)
 {
-    return proc_set_has(w->members.leaving | w->members.joining, node);
+    return proc_set_has(w->members.leaving | w->members.joining, node) ||
+           sim_orders_is_open(&w->member_orders, node);
 }
 
 static void on_restart(void *self, void *, uint64_t number)

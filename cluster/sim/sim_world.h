@@ -8,6 +8,7 @@
 
 #include "cluster/sim/audit/audit_scope.h"
 #include "cluster/sim/sim_fault.h"
+#include "cluster/sim/sim_orders.h"
 #include "cluster/sim/sim_phones.h"
 #include "cluster/sim/sim_proc.h"
 #include "node/process/workload.h"
@@ -44,6 +45,11 @@ const char *sim_world_obstacle(const struct sim_world *w, const struct sim_fault
 void sim_world_heal(struct sim_world *w, const struct sim_fault *fault);
 /* Make a node a voter or a spare, in as many steps as that takes. */
 void sim_world_change_member(struct sim_world *w, struct proc_id node, bool votes);
+/* The same as one order to that leader, which is never repeated (sim_orders.h). Returns its number,
+ * by which the second function tells how far it has come. */
+uint32_t sim_world_order_member(struct sim_world *w, struct proc_id leader, struct proc_id node,
+                                enum membership wanted);
+const struct sim_orders_one *sim_world_member_order(const struct sim_world *w, uint32_t order);
 /* Whether such a change is still under way. */
 bool sim_world_is_changing(const struct sim_world *w, struct proc_id node);
 /* As `rehome raft recover`: stop the `reached` nodes, which must run and include the survivor, and

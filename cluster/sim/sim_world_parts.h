@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_era.h"
 #include "cluster/sim/sim_fault_ids.h"
 #include "cluster/sim/sim_members.h"
+#include "cluster/sim/sim_orders.h"
 #include "cluster/sim/sim_probe.h"
 #include "cluster/sim/sim_world.h"
 
@@ -31,6 +32,7 @@ struct sim_world {
     uint64_t guest_seq, orders; /* the operator's last event number and command id */
     struct sim_probe probe;
     struct sim_members members;
+    struct sim_orders member_orders;
     struct sim_era era;
     struct proc_id leader;
     struct active active[PAIRS_MAX];

@@ -1,6 +1,5 @@
 #include "cluster/chaos/random/chaos_draw.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
@@ -377,8 +376,8 @@ static bool place_in_lane(struct draw *d, uint32_t nth, struct scenario_entry *e
     }
 
     lane->free_us = at_us + lasts_us + notice_us / 3;
-    scenario_entries_time(at_us, e->at);
-    scenario_entries_time(lasts_us, e->lasts);
+    e->at = scenario_time_hundredths(at_us);
+    e->lasts = scenario_time_hundredths(lasts_us);
     if (e->fault == FAULT_ENTRY) {
         aim_at_entry(d, e);
     } else {
@@ -394,8 +393,8 @@ static void place_anywhere(struct draw *d, struct scenario_entry *e)
     const int64_t end_us = d->options->duration_us;
     const int64_t at_us = rand_between(&d->rand, 0, end_us - d->harsh->shortest_us);
     const int64_t lasts_us = rand_between(&d->rand, d->harsh->shortest_us, d->harsh->longest_us);
-    scenario_entries_exact_time(at_us, e->at);
-    scenario_entries_exact_time(min(lasts_us, end_us - at_us), e->lasts);
+    e->at = scenario_time_exact(at_us);
+    e->lasts = scenario_time_exact(min(lasts_us, end_us - at_us));
 
     if (e->fault == FAULT_ENTRY) {
         aim_at_entry(d, e);
@@ -420,7 +419,7 @@ static void place_anywhere(struct draw *d, struct scenario_entry *e)
 void chaos_draw_insert(struct scenario *s, const struct scenario_entry *e)
 {
     uint32_t i = s->faults_count++;
-    for (; i > 0 && scenario_entries_us(s->faults[i - 1].at) > scenario_entries_us(e->at); i--) {
+    for (; i > 0 && s->faults[i - 1].at.us > e->at.us; i--) {
         s->faults[i] = s->faults[i - 1];
     }
     s->faults[i] = *e;
@@ -456,7 +455,7 @@ static void keep_traffic(const struct topology *t, struct scenario *s)
 {
     struct scenario_step calm = {.step = SCENARIO_LOOK_ON,
                                  .text = "calls went on after the last heal"};
-    scenario_entries_time(chaos_draw_calm_us(&t->timers), calm.within);
+    calm.within = scenario_time_hundredths(chaos_draw_calm_us(&t->timers));
 
     s->then = memory_more(s->then, s->then_count + 1, sizeof s->then[0]);
     memmove(&s->then[1], &s->then[0], s->then_count++ * sizeof s->then[0]);
@@ -539,9 +538,9 @@ static void set_phases(const struct tempo *tempo, struct scenario *s)
     const int64_t home_us = timers.fallback_watch.us + 2 * timers.home_bound.us;
     const int64_t calm_us = max(home_us, timers.live_bound.us) + tempo->settle_us;
 
-    scenario_entries_time(tempo->warm_us, s->given[0].within);
-    scenario_entries_time(tempo->faults_us, s->when[0].within);
-    scenario_entries_time(calm_us, s->finally[0].within);
+    s->given[0].within = scenario_time_hundredths(tempo->warm_us);
+    s->when[0].within = scenario_time_hundredths(tempo->faults_us);
+    s->finally[0].within = scenario_time_hundredths(calm_us);
     s->lookups = tempo->lookups;
     s->writes = tempo->writes;
 }
@@ -584,13 +583,13 @@ void chaos_draw_lasting(uint64_t seed, struct scenario *s)
 
     /* One bound is for the recovery, and one for the callers who test it. */
     const struct topology_timers timers = timers_of(s->site.profile);
-    const int64_t end_us = scenario_entries_us(s->when[0].within) + 2 * timers.live_bound.us;
-    scenario_entries_time(end_us, s->when[0].within);
+    const int64_t end_us = s->when[0].within.us + 2 * timers.live_bound.us;
+    s->when[0].within = scenario_time_hundredths(end_us);
 
     const uint32_t n = (uint32_t)rand_between(&rand, 1, LASTING_MAX);
     for (uint32_t i = s->faults_count - min(n, s->faults_count); i < s->faults_count; i++) {
         struct scenario_entry *e = &s->faults[i];
-        scenario_entries_exact_time(end_us - scenario_entries_us(e->at), e->lasts);
+        e->lasts = scenario_time_exact(end_us - e->at.us);
     }
 }
 
@@ -603,15 +602,14 @@ static void add_change(struct rand_state *rand, struct scenario *s, enum fault_k
     }
 
     const struct scenario_entry *other = &s->faults[rand_below(rand, s->faults_count)];
-    const int64_t end_us = scenario_entries_us(s->when[0].within);
-    const int64_t at_us = scenario_entries_us(other->at) +
-                          rand_between(rand, 0, min(scenario_entries_us(other->lasts), longest_us));
+    const int64_t end_us = s->when[0].within.us;
+    const int64_t at_us = other->at.us + rand_between(rand, 0, min(other->lasts.us, longest_us));
     const int64_t lasts_us = min(rand_between(rand, longest_us / 8, longest_us), end_us - at_us);
 
     struct scenario_entry e = {.fault = kind};
     snprintf(e.target, sizeof e.target, "%s", target);
-    scenario_entries_exact_time(at_us, e.at);
-    scenario_entries_exact_time(lasts_us, e.lasts);
+    e.at = scenario_time_exact(at_us);
+    e.lasts = scenario_time_exact(lasts_us);
     if (lasts_us > 0) {
         chaos_draw_insert(s, &e);
     }
@@ -636,8 +634,8 @@ void chaos_draw_members(uint64_t seed, struct scenario *s)
 void chaos_draw_calm_end(struct scenario *s)
 {
     const struct topology_timers timers = timers_of(s->site.profile);
-    const int64_t healed_us = scenario_entries_us(s->when[0].within);
-    scenario_entries_time(healed_us + chaos_draw_calm_us(&timers), s->when[0].within);
+    const int64_t healed_us = s->when[0].within.us;
+    s->when[0].within = scenario_time_hundredths(healed_us + chaos_draw_calm_us(&timers));
 }
 
 void chaos_draw_sip(uint64_t seed, struct scenario *s)
@@ -646,7 +644,7 @@ void chaos_draw_sip(uint64_t seed, struct scenario *s)
     s->site.sip_phones = (uint32_t)rand_between(&rand, s->site.phones / 5, s->site.phones / 2);
 
     /* SIP phones come back at their own pace. */
-    scenario_entries_time(scenario_entries_us(s->finally[0].within) + 15 * S, s->finally[0].within);
+    s->finally[0].within = scenario_time_hundredths(s->finally[0].within.us + 15 * S);
 }
 
 void chaos_draw_cti(uint64_t seed, struct scenario *s)

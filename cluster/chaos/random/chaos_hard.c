@@ -1,6 +1,5 @@
 #include "cluster/chaos/random/chaos_hard.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
@@ -130,8 +129,8 @@ static void set_dose(struct scenario_entry *e, enum fault_params_part part, int6
 static void add(struct hard *h, struct scenario_entry e, int64_t lasts_us)
 {
     lasts_us = max(lasts_us, INT64_C(10000)); /* the list has hundredths of a second */
-    scenario_entries_time(h->at_us, e.at);
-    scenario_entries_time(lasts_us, e.lasts);
+    e.at = scenario_time_hundredths(h->at_us);
+    e.lasts = scenario_time_hundredths(lasts_us);
     if (h->scenario->faults_count < h->room) {
         chaos_draw_insert(h->scenario, &e);
     }
@@ -398,7 +397,7 @@ static void thin_usual(struct scenario *s, int64_t round_us)
 {
     uint32_t kept = 0;
     for (uint32_t i = 0; i < s->faults_count; i++) {
-        const int64_t us = scenario_entries_us(s->faults[i].at) % round_us;
+        const int64_t us = s->faults[i].at.us % round_us;
         if (us >= round_us / 2 && us < round_us * 3 / 4) {
             s->faults[kept++] = s->faults[i];
         }
@@ -503,7 +502,7 @@ static void open_with_singles(struct hard *h, bool changes_members)
 
     const int64_t delay_us = s->faults_count > 0 ? h->at_us : 0;
     for (struct scenario_entry *e = others; e < others + others_n; e++) {
-        scenario_entries_time(scenario_entries_us(e->at) + delay_us, e->at);
+        e->at = scenario_time_hundredths(e->at.us + delay_us);
         chaos_draw_insert(s, e);
     }
     free(others);
@@ -550,7 +549,7 @@ void chaos_hard_add(const struct chaos_options *options, uint64_t seed, struct s
     s->fickle_percent = CHAOS_HARD_FICKLE_PERCENT;
 
     /* A fault that waited longer would spoil the next pattern. */
-    snprintf(s->when[0].within, sizeof s->when[0].within, "5s");
+    s->when[0].within = (struct scenario_time)SCENARIO_TIME_S(5);
 
     /* With kinds that no pattern uses, the usual faults are all that there is. */
     if ((full_deck(&h, DECK_NODES) | full_deck(&h, DECK_SIDES)) != 0) {
@@ -582,7 +581,7 @@ void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
     s->faults_count = min(s->faults_count, (uint32_t)SEED_USUAL_MAX);
 
     /* The sides leave room for the nodes, and those for the long fault. */
-    const int64_t until_us = scenario_entries_us(s->when[0].within);
+    const int64_t until_us = s->when[0].within.us;
     h.room = CHAOS_DRAW_SEED_FAULTS_MAX / 2;
     const int64_t sides_us = deal(&h, DECK_SIDES, 0, until_us * 3 / 4);
     h.room = CHAOS_DRAW_SEED_FAULTS_MAX - 1;
@@ -593,7 +592,7 @@ void chaos_hard_add_to_seed(uint64_t seed, uint32_t kinds, struct scenario *s)
         draw_long_fault(&h, false);
     }
     const int64_t end_us = max(sides_us, h.end_us);
-    scenario_entries_time(max(until_us, end_us), s->when[0].within);
+    s->when[0].within = scenario_time_hundredths(max(until_us, end_us));
 
     topology_deinit(t);
     free(t);

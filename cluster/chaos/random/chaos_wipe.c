@@ -2,7 +2,6 @@
 
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/random/chaos_hard.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/lab/breaking/cut_parts.h"
 #include "cluster/terminal/memory_text.h"
@@ -76,8 +75,7 @@ static struct scenario_entry entry_of(const struct move *m, const char *target)
 static int64_t draw_begin_us(const struct topology *t, struct rand_state *rand,
                              const struct scenario *s, int64_t length)
 {
-    const int64_t latest_us =
-        scenario_entries_us(s->when[0].within) - length * t->timers.raft_election.us;
+    const int64_t latest_us = s->when[0].within.us - length * t->timers.raft_election.us;
     return rand_between(rand, 0, max(latest_us, 0));
 }
 
@@ -86,8 +84,8 @@ static void add_move(const struct topology *t, const struct move *m, int64_t beg
 {
     const int64_t unit_us = t->timers.raft_election.us;
     struct scenario_entry e = entry_of(m, target);
-    scenario_entries_exact_time(begin_us + m->at * unit_us, e.at);
-    scenario_entries_exact_time(m->lasts * unit_us, e.lasts);
+    e.at = scenario_time_exact(begin_us + m->at * unit_us);
+    e.lasts = scenario_time_exact(m->lasts * unit_us);
     chaos_draw_insert(s, &e);
 }
 

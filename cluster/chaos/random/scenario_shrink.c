@@ -199,7 +199,7 @@ static int64_t list_begins_us(const struct scenario *scenario)
     int64_t us = 0;
     for (uint32_t i = 0; scenario->exact && i < scenario->given_count; i++) {
         if (scenario->given[i].step == SCENARIO_LOOK_ON) {
-            us += scenario_entries_us(scenario->given[i].within);
+            us += scenario->given[i].within.us;
         }
     }
     return us;
@@ -210,8 +210,8 @@ static json_t *faults_json(const struct scenario *least)
     json_t *list = json_array();
     for (uint32_t i = 0; i < least->faults_count; i++) {
         const struct scenario_entry *e = &least->faults[i];
-        const int64_t at_us = list_begins_us(least) + scenario_entries_us(e->at);
-        const int64_t until_us = at_us + scenario_entries_us(e->lasts);
+        const int64_t at_us = list_begins_us(least) + e->at.us;
+        const int64_t until_us = at_us + e->lasts.us;
         const char *service = e->service != SERVICE_NONE ? service_text(e->service) : "";
 
         json_array_append_new(
@@ -246,9 +246,9 @@ static void print_text(const struct shrink *s, const char *line)
 
     for (uint32_t i = 0; i < least->faults_count; i++) {
         const struct scenario_entry *e = &least->faults[i];
-        const int64_t at_us = list_begins_us(least) + scenario_entries_us(e->at);
-        printf("  at %.12gs for %s: %s of %s", (double)at_us / 1e6, e->lasts, fault_word(e->fault),
-               scenario_entries_whom(e));
+        const int64_t at_us = list_begins_us(least) + e->at.us;
+        printf("  at %.12gs for %s: %s of %s", (double)at_us / 1e6, e->lasts.text,
+               fault_word(e->fault), scenario_entries_whom(e));
         if (e->upon != SCENARIO_MOMENT_NONE) {
             printf(" (upon the next %s)", scenario_entries_moment(e));
         }

@@ -4,9 +4,7 @@
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/lab/breaking/cut_parts.h"
-#include "cluster/lab/breaking/target.h"
 #include "cluster/terminal/memory_text.h"
-#include "node/base/ingress.h"
 
 #include <string.h>
 
@@ -36,11 +34,16 @@ static uint64_t core_of(const struct scenario_fault *f)
     return fault_words_core(f->cut.from, f->cut.to);
 }
 
-/* The voters that cannot be counted on while the fault lasts. */
-static uint64_t silenced_by(const struct scenario_fault *f, uint64_t voters)
+/* The voters that cannot be counted on while the fault lasts. A voter with a slow disk still
+ * answers. But chance may draw a disk that is too slow for that, and promises to keep the
+ * quorum. */
+static uint64_t silenced_by(const struct scenario_step_state *st, const struct scenario_fault *f,
+                            uint64_t voters)
 {
+    const bool still_answers = f->service != SERVICE_NONE || f->how == FAULT_CLOCK ||
+                               (f->how == FAULT_DISK_SLOW && !st->setup.is_random);
     if (proc_id_some(f->target)) {
-        return f->service != SERVICE_NONE || f->how == FAULT_CLOCK ? 0 : core_of(f) & voters;
+        return still_answers ? 0 : core_of(f) & voters;
     }
     if (f->cut.net == CUT_PRIVATE || (f->cut.to & voters) == 0) {
         return 0;
@@ -58,10 +61,10 @@ static bool keeps_quorum(const struct scenario_step_state *st, const struct scen
         well |= (uint64_t)st->cluster_status->procs[v - 1].node.lease << v;
     }
     for (uint32_t i = 0; i < st->faults_n; i++) {
-        well &= ~silenced_by(&st->faults[i], voters);
+        well &= ~silenced_by(st, &st->faults[i], voters);
     }
 
-    const uint64_t lost = silenced_by(f, voters);
+    const uint64_t lost = silenced_by(st, f, voters);
     if (lost == 0) {
         return true;
     }
@@ -80,7 +83,7 @@ static bool collides(const struct scenario_step_state *st, const struct scenario
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault *other = &st->faults[i];
         if (f->how == FAULT_ENTRY && other->how == FAULT_ENTRY &&
-            strcmp(f->whom, other->whom) != 0) {
+            strcmp(f->whom.words, other->whom.words) != 0) {
             continue;
         }
 
@@ -134,36 +137,22 @@ static struct hindrance hindrance_of(const struct scenario_step_state *st,
     return (struct hindrance){NULL, NULL};
 }
 
-static bool names_a_role(const struct topology *t, const char *whom)
-{
-    char words[SCENARIO_TEXT_LEN];
-    char *rest = words;
-    snprintf(words, sizeof words, "%s", whom);
-
-    for (char *w = strtok_r(rest, " ,/", &rest); w != NULL; w = strtok_r(rest, " ,/", &rest)) {
-        if (strcmp(w, CUT_PARTS_REST) != 0 && strcmp(w, CUT_PARTS_NODES) != 0 &&
-            !proc_id_some(topology_proc_named(t, w))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static int find_sides(const struct scenario_step_state *st, const struct scenario_entry *e,
                       struct cut *cut)
 {
     const struct topology *t = &st->cluster->topology;
-    if (cut_parts_find(e->sides, t, st->cluster_status, &cut->from, &cut->to) != OUTCOME_DONE) {
+    if (scenario_whom_find_sides(&e->whom, t, st->cluster_status, cut) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
 
     const struct cut private = {.from = cut->from, .to = cut->to, .net = CUT_PRIVATE};
-    if (e->fault != FAULT_PRIVATE || cut_parts_separate(&private, e->sides, t) == OUTCOME_DONE) {
+    if (e->fault != FAULT_PRIVATE ||
+        cut_parts_separate(&private, e->whom.words, t) == OUTCOME_DONE) {
         return OUTCOME_DONE;
     }
 
     /* Roles such as pg:active may match sides of different pairs now, and of one pair later. */
-    return names_a_role(t, e->sides) ? OUTCOME_NO : OUTCOME_CONFIG;
+    return scenario_whom_has_role(&e->whom) ? OUTCOME_NO : OUTCOME_CONFIG;
 }
 
 /* Find the target of an entry. OUTCOME_NO: it has none now; OUTCOME_CONFIG: it does not fit. */
@@ -171,33 +160,33 @@ static int find_target(const struct scenario_step_state *st, const struct scenar
                        struct scenario_fault *f)
 {
     const struct topology *t = &st->cluster->topology;
-    if (e->sides[0] != '\0') {
+    if (e->whom.kind == SCENARIO_WHOM_SIDES) {
         return find_sides(st, e, &f->cut);
     }
     if (e->fault == FAULT_ENTRY) {
-        const struct topology_gateway *g = ingress_find(t, e->target);
-        if (g == NULL) {
+        if (e->whom.is_unknown) {
             return outcome_error(OUTCOME_CONFIG, NULL,
-                                 "entry at %s: %s is no gateway or CVP server", e->at, e->target);
+                                 "entry at %s: %s is no gateway or CVP server", e->at.text,
+                                 e->whom.words);
         }
-        f->target = g->fleet;
+        f->target = e->whom.target.proc;
         return OUTCOME_DONE;
     }
-    if (target_find(f->whom, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
+    if (scenario_whom_find(&f->whom, t, st->cluster_status, &f->target) != OUTCOME_DONE) {
         return OUTCOME_NO;
     }
 
     const char *lack = break_lacks(topology_proc_of(t, f->target), e->service, e->fault);
     if (lack != NULL) {
-        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault), e->at,
-                             f->whom, lack);
+        return outcome_error(OUTCOME_CONFIG, NULL, "%s at %s: %s %s", fault_word(e->fault),
+                             e->at.text, f->whom.words, lack);
     }
     return OUTCOME_DONE;
 }
 
 static struct scenario_fault fault_of(const struct scenario_entry *e)
 {
-    return (struct scenario_fault){.whom = scenario_entries_whom(e),
+    return (struct scenario_fault){.whom = e->whom,
                                    .how = e->fault,
                                    .service = e->service,
                                    .wipe = e->wipe,
@@ -218,15 +207,16 @@ int fault_aim_now(const struct scenario_step_state *st, const struct scenario_en
         return outcome_error(OUTCOME_NO, NULL, "no %s came at which it could be made",
                              scenario_entries_moment(e));
     }
-    if (scenario_entries_hits_subject(e)) {
-        ret->whom = topology_name(&st->cluster->topology, subject);
+    if (e->whom.kind == SCENARIO_WHOM_NOBODY) {
+        ret->whom = scenario_whom_process(subject, &st->cluster->topology);
     }
 
     /* A query gives each process a turn, which can shift its timers: an exact scenario sends
      * none that it does not need. Nor does a fault whose moment would pass meanwhile. */
     const struct scenario *s = st->scenario;
     const bool on_time = s->exact || e->overlap || e->upon != SCENARIO_MOMENT_NONE;
-    if (!on_time || !s->lose_quorum || names_a_role(&st->cluster->topology, ret->whom)) {
+    if (!on_time || !s->lose_quorum || e->fault == FAULT_ENTRY ||
+        scenario_whom_has_role(&ret->whom)) {
         st->ops->survey(st->ops->context, st->cluster_status);
     }
     TRY(find_target(st, e, ret));
@@ -234,7 +224,7 @@ int fault_aim_now(const struct scenario_step_state *st, const struct scenario_en
     const struct hindrance hindrance = hindrance_of(st, e, ret, deadline_us);
     if (hindrance.why != NULL) {
         *ret_advice = hindrance.advice;
-        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom, hindrance.why);
+        return outcome_error(OUTCOME_NO, NULL, "%s %s", ret->whom.words, hindrance.why);
     }
     return OUTCOME_DONE;
 }
@@ -246,7 +236,7 @@ static int64_t patience_us(const struct scenario_step_state *st)
     const struct scenario *s = st->scenario;
     for (uint32_t i = 0; i < s->when_count && !s->exact; i++) {
         if (s->when[i].step == SCENARIO_FAULTS) {
-            return scenario_step_within(&s->when[i], &st->cluster->topology).us;
+            return s->when[i].limit.us;
         }
     }
     return 0;
@@ -266,17 +256,17 @@ static void end_faults(struct scenario_step_state *st, int64_t at_us)
 /* Play an entry on paper. Returns what still hinders it when it has waited as long as it may. */
 static struct hindrance foresee(struct scenario_step_state *paper, const struct scenario_entry *e)
 {
-    const int64_t at_us = scenario_entries_us(e->at);
+    const int64_t at_us = e->at.us;
     const int64_t deadline_us = at_us + patience_us(paper);
     struct scenario_fault f = fault_of(e);
-    const bool named = e->fault == FAULT_ENTRY || !names_a_role(&paper->cluster->topology, f.whom);
-    if (!named || e->upon != SCENARIO_MOMENT_NONE || find_target(paper, e, &f) != OUTCOME_DONE) {
+    if (scenario_whom_has_role(&e->whom) || e->upon != SCENARIO_MOMENT_NONE ||
+        find_target(paper, e, &f) != OUTCOME_DONE) {
         return (struct hindrance){NULL, NULL};
     }
 
     end_faults(paper, at_us);
     if (hindrance_of(paper, e, &f, deadline_us).why == NULL) {
-        f.until_us = at_us + scenario_entries_us(e->lasts);
+        f.until_us = at_us + e->lasts.us;
         paper->faults[paper->faults_n++] = f;
         return (struct hindrance){NULL, NULL};
     }
@@ -307,7 +297,7 @@ void fault_aim_foresee(const struct scenario_step_state *st)
             outcome_progress(
                 "warning: the fault '%s' at %s will probably be skipped, because %s %s. "
                 "The run then cannot pass. %s",
-                fault_word(e->fault), e->at, scenario_entries_whom(e), hindrance.why,
+                fault_word(e->fault), e->at.text, scenario_entries_whom(e), hindrance.why,
                 hindrance.advice);
             break;
         }

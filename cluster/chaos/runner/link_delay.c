@@ -1,27 +1,21 @@
 #include "cluster/chaos/runner/link_delay.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/host/backend/backend.h"
 #include "cluster/sim/sim_world.h"
+#include "cluster/terminal/text.h"
 #include "node/base/design.h"
-#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
-
-static int64_t us_of(const char *time)
-{
-    return max(scenario_entries_us(time), 0);
-}
 
 /* `link_jitter` is added to the latency, but the jitter of a slow link lies on both sides of it. */
 static int64_t jitter_us_of(const struct scenario *s)
 {
-    return us_of(s->link_jitter) / 2;
+    return s->link_jitter.us / 2;
 }
 
 int64_t link_delay_mean_us(const struct scenario *s)
 {
-    return us_of(s->link_latency) + jitter_us_of(s);
+    return s->link_latency.us + jitter_us_of(s);
 }
 
 void link_delay_simulate(const struct scenario *s, struct sim_world *world)
@@ -56,7 +50,9 @@ int link_delay_make(const struct scenario *s, const struct cluster *c)
     }
 
     struct fault_params params = {0};
-    scenario_entries_exact_time(link_delay_mean_us(s), params.of[FAULT_PARAMS_LATENCY]);
-    scenario_entries_exact_time(jitter_us_of(s), params.of[FAULT_PARAMS_JITTER]);
+    text_add(params.of[FAULT_PARAMS_LATENCY], FAULT_PARAMS_LEN, "%s",
+             scenario_time_exact(link_delay_mean_us(s)).text);
+    text_add(params.of[FAULT_PARAMS_JITTER], FAULT_PARAMS_LEN, "%s",
+             scenario_time_exact(jitter_us_of(s)).text);
     return degrade_make_delay(c, &params);
 }

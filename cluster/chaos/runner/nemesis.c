@@ -45,7 +45,7 @@ static int64_t now_us(const struct nemesis *n)
 
 static int64_t due_us(const struct nemesis *n, uint32_t i)
 {
-    return n->began_us + scenario_entries_us(n->st->scenario->faults[i].at);
+    return n->began_us + n->st->scenario->faults[i].at.us;
 }
 
 /* -- Moments. -- */
@@ -123,10 +123,9 @@ static void note_played(struct nemesis *n, const struct scenario_entry *e,
     played->upon = SCENARIO_MOMENT_NONE;
 
     if (!n->st->scenario->exact) {
-        scenario_entries_time(max(at_us - n->began_us, 0), played->at);
+        played->at = scenario_time_hundredths(max(at_us - n->began_us, 0));
     } else if (n->aims) {
-        scenario_entries_exact_time(min(max(at_us - n->began_us, 0), (int64_t)UINT32_MAX),
-                                    played->at);
+        played->at = scenario_time_exact(max(at_us - n->began_us, 0));
     }
     if (f->how == FAULT_ENTRY) {
         return;
@@ -150,7 +149,7 @@ static void note_put_off(struct nemesis *n, uint32_t i, const struct scenario_fa
     }
 
     text_add(st->put_off, sizeof st->put_off, "The fault '%s' of %s at %s was put off until %.1f s",
-             fault_word(f->how), f->whom, st->scenario->faults[i].at,
+             fault_word(f->how), f->whom.words, st->scenario->faults[i].at.text,
              (double)(at_us - n->began_us) / 1e6);
     if (wait->why[0] != '\0') {
         text_add(st->put_off, sizeof st->put_off, ", because %s. %s", wait->why, wait->advice);
@@ -163,9 +162,9 @@ static void note_put_off(struct nemesis *n, uint32_t i, const struct scenario_fa
 static int64_t end_of(const struct nemesis *n, const struct scenario_entry *e)
 {
     if (n->st->scenario->exact && e->upon == SCENARIO_MOMENT_NONE) {
-        return n->began_us + scenario_entries_us(e->at) + scenario_entries_us(e->lasts);
+        return n->began_us + e->at.us + e->lasts.us;
     }
-    return now_us(n) + scenario_entries_us(e->lasts);
+    return now_us(n) + e->lasts.us;
 }
 
 static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
@@ -185,11 +184,11 @@ static void postpone_or_skip(struct nemesis *n, uint32_t i, const char *advice)
     if (n->st->skipped[0] == '\0') {
         snprintf(n->st->skipped, sizeof n->st->skipped,
                  "the fault '%s' of %s at %s was skipped, because %s", fault_word(e->fault),
-                 scenario_entries_whom(e), e->at, n->why);
+                 scenario_entries_whom(e), e->at.text, n->why);
         n->st->skipped_advice = advice;
     }
     if (!n->st->quiet) {
-        outcome_progress("skipped: %s at %s: %s", fault_word(e->fault), e->at, n->why);
+        outcome_progress("skipped: %s at %s: %s", fault_word(e->fault), e->at.text, n->why);
     }
 }
 
@@ -381,16 +380,16 @@ static void schedule(struct nemesis *n, const struct scenario_step *step)
 
     n->began_us = now_us(n);
     if (s->exact) {
-        n->end_us = n->began_us + scenario_entries_us(step->within);
+        n->end_us = n->began_us + step->within.us;
     } else {
-        n->patience_us = scenario_step_within(step, &n->st->cluster->topology).us;
+        n->patience_us = step->limit.us;
     }
     for (uint32_t i = 0; i < s->faults_count; i++) {
         n->next_us[i] = is_aimed(n, i) ? deadline_us(n, i) : due_us(n, i);
     }
 }
 
-int nemesis_play(struct scenario_step_state *st, const struct scenario_step *step)
+int nemesis_play(struct scenario_step_state *st)
 {
     const struct scenario *s = st->scenario;
     struct nemesis n = {.st = st, .next_us = memory_new(s->faults_count + 1, sizeof(int64_t))};
@@ -401,7 +400,7 @@ int nemesis_play(struct scenario_step_state *st, const struct scenario_step *ste
     fault_lines_init(&n.ticker, st);
     scenario_workload_begin(st);
 
-    schedule(&n, step);
+    schedule(&n, st->step);
 
     outcome_capture(n.why, sizeof n.why);
     const int code = s->exact ? play_exactly(&n) : play_patiently(&n);

@@ -18,6 +18,6 @@
 /* Play until the last fault is undone; a fault that has waited for the step's time is left out.
  * OUTCOME_TIMEOUT: a process did not stop or return as expected (`why`). Else as
  * scenario_step_run. */
-MUST_CHECK int nemesis_play(struct scenario_step_state *state, const struct scenario_step *step);
+MUST_CHECK int nemesis_play(struct scenario_step_state *st);
 
 #endif

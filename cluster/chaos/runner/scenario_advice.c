@@ -1,9 +1,7 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
-#include "node/base/minmax.h"
 
 #define ENDLESS_TRANSFERS_PERCENT 80 /* a call then meets five agents on average */
 
@@ -26,7 +24,7 @@ void scenario_advice_foresee(const struct scenario_step_state *st)
         outcome_progress(
             "warning: with link_latency %s a round trip outlasts the election timeout, "
             "so no leader may last; " SCENARIO_NEEDS_LINKS_ADVICE,
-            s->link_latency);
+            s->link_latency.text);
     }
 
     warn_of_lack(t, s->given, s->given_count);
@@ -61,46 +59,56 @@ static const char *advise_on_calls(const struct scenario_step_state *st)
 /* Whether the servers have no leader because their requests for votes keep crossing. */
 static bool splits_votes(const struct scenario_step_state *st)
 {
-    const int64_t latency_us = max(scenario_entries_us(st->scenario->link_latency), 0) +
-                               max(scenario_entries_us(st->scenario->raft_latency), 0);
+    const int64_t latency_us = st->scenario->link_latency.us + st->scenario->raft_latency.us;
     return st->faults_n == 0 && !proc_id_some(st->cluster_status->leader) &&
            latency_us > st->cluster->topology.timers.raft_spread.us;
+}
+
+/* NULL if nothing that is particular to this kind of step explains its timeout. */
+static const char *advise_on_kind(const struct scenario_step_state *st,
+                                  enum scenario_step_kind kind)
+{
+    switch ((int)kind) {
+    case SCENARIO_READ:
+        return "If that answer is allowed here, change the step's `value`, or leave it out.";
+    case SCENARIO_WRITE:
+        return "If the node may refuse it here, give the step a `value`: a refusal then fails "
+               "nothing.";
+    case SCENARIO_TRAFFIC:
+    case SCENARIO_ROUTED:
+        return advise_on_calls(st);
+    case SCENARIO_HOME:
+    case SCENARIO_PHONES_HOME:
+        if (st->cluster_status->fallback != FALLBACK_MANUAL) {
+            return NULL;
+        }
+        return "With `fallback: manual` no device goes home by itself, so write `healthy` in place "
+               "of this step, or change that policy.";
+    case SCENARIO_QUIET:
+        if (!st->traffic_off) {
+            return "New calls keep this step waiting, so put a step `traffic_off` before it.";
+        }
+        if (st->cluster->topology.traffic.transfer_percent < ENDLESS_TRANSFERS_PERCENT) {
+            return NULL;
+        }
+        return "Agents pass calls on again and again, so lower the site's `transfer_percent`.";
+    case SCENARIO_NO_QUORUM:
+    case SCENARIO_REFUSED:
+    case SCENARIO_PG_NONE:
+    case SCENARIO_PG_MOVED:
+        return "If the site rightly bears these faults, break more before this step, or leave it "
+               "out.";
+    default:
+        return NULL;
+    }
 }
 
 static const char *advise_on_timeout(const struct scenario_step_state *st,
                                      const struct scenario_step *step)
 {
-    const struct topology *t = &st->cluster->topology;
-    const enum scenario_requires need = scenario_steps_need(st->scenario, step);
-    const bool needs_calls = need == SCENARIO_REQUIRES_CALLS || need == SCENARIO_REQUIRES_CALLERS;
-    const bool needs_home = step->step == SCENARIO_HOME || step->step == SCENARIO_PHONES_HOME;
-    const bool awaits_loss = step->step == SCENARIO_NO_QUORUM || step->step == SCENARIO_REFUSED ||
-                             step->step == SCENARIO_PG_NONE || step->step == SCENARIO_PG_MOVED;
-
-    if (step->step == SCENARIO_READ) {
-        return "If that answer is allowed here, change the step's `value`, or leave it out.";
-    }
-    if (step->step == SCENARIO_WRITE) {
-        return "If the node may refuse it here, give the step a `value`: a refusal then fails "
-               "nothing.";
-    }
-    if (needs_calls && advise_on_calls(st) != NULL) {
-        return advise_on_calls(st);
-    }
-    if (needs_home && st->cluster_status->fallback == FALLBACK_MANUAL) {
-        return "With `fallback: manual` no device goes home by itself, so write `healthy` in place "
-               "of this step, or change that policy.";
-    }
-    if (step->step == SCENARIO_QUIET && !st->traffic_off) {
-        return "New calls keep this step waiting, so put a step `traffic_off` before it.";
-    }
-    if (step->step == SCENARIO_QUIET && t->traffic.transfer_percent >= ENDLESS_TRANSFERS_PERCENT) {
-        return "Agents pass calls on again and again, so lower the site's `transfer_percent`.";
-    }
-
-    if (awaits_loss) {
-        return "If the site rightly bears these faults, break more before this step, or leave it "
-               "out.";
+    const char *particular = advise_on_kind(st, step->step);
+    if (particular != NULL) {
+        return particular;
     }
     if (st->faults_n > 0) {
         return "If the site cannot do that while the faults last, put a step `heal` before this "

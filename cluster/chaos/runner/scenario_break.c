@@ -1,7 +1,8 @@
 #include "cluster/chaos/runner/scenario_break.h"
 
+#include "cluster/chaos/runner/scenario_traffic.h"
 #include "cluster/lab/breaking/cut_parts.h"
-#include "cluster/lab/breaking/target.h"
+#include "cluster/terminal/text.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
 #include "proto/time_out.h"
@@ -10,15 +11,6 @@
 
 #define FLAP_POLL_MS 10
 #define ORDER_MS     200
-
-/* The step's target, or the sides of its cut; NULL if it names neither. */
-static const char *whom_of(const struct scenario_step *step)
-{
-    if (step->target[0] != '\0') {
-        return step->target;
-    }
-    return step->sides[0] != '\0' ? step->sides : NULL;
-}
 
 bool scenario_break_met(const struct scenario_step_state *st, struct proc_id proc)
 {
@@ -72,54 +64,89 @@ void scenario_break_note_active(struct scenario_step_state *st, const struct sce
                                   hits(f, &st->cluster->topology, st->active));
 }
 
-/* The name or role of the process that a step breaks; `room` may hold the text. */
-static const char *target_of(const struct scenario_step_state *st, const struct scenario_step *step,
-                             char room[2 * NAME_LEN])
-{
-    if (strcmp(step->target, SCENARIO_ITS_BACKUP) == 0) {
-        snprintf(room, 2 * NAME_LEN, TARGET_BACKUP "%s", st->scenario->target);
-        return room;
-    }
-    return step->target[0] != '\0' ? step->target : st->scenario->target;
-}
+/* These two fill in the fault of the current step, and resolve its roles. */
+typedef int find_fault(struct scenario_step_state *st, struct scenario_fault *ret);
 
-/* Fill in the fault of a step, resolving its roles to processes. */
-static int find(struct scenario_step_state *st, const struct scenario_step *step,
-                struct scenario_fault *f)
+static int find_cut(struct scenario_step_state *st, struct scenario_fault *ret)
 {
     const struct topology *t = &st->cluster->topology;
-    if (step->sides[0] != '\0') {
-        f->whom = step->sides;
-        f->cut.net = step->net;
-        f->cut.reject = step->reject;
-        f->cut.one_way = step->one_way;
-        if (step->text[0] == '\0' && st->pace.is_on) {
-            snprintf(st->detail, sizeof st->detail, "%.*s", (int)sizeof st->detail - 1,
-                     step->sides);
-        }
-
-        TRY(cut_parts_find(step->sides, t, st->cluster_status, &f->cut.from, &f->cut.to));
-        return cut_parts_separate(&f->cut, step->sides, t);
+    const struct scenario_step *step = st->step;
+    *ret = (struct scenario_fault){
+        .whom = step->whom,
+        .cut = {.net = step->net, .reject = step->reject, .one_way = step->one_way}};
+    if (step->text[0] == '\0' && st->pace.is_on) {
+        text_add(st->detail, sizeof st->detail, "%s", step->whom.words);
     }
 
-    f->whom = step->target[0] != '\0' ? step->target : st->scenario->target;
-    f->how = step->how != FAULT_NONE ? step->how : st->trigger->how;
+    TRY(scenario_whom_find_sides(&step->whom, t, st->cluster_status, &ret->cut));
+    return cut_parts_separate(&ret->cut, step->whom.words, t);
+}
+
+static int find_process(struct scenario_step_state *st, struct scenario_fault *ret)
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct scenario_step *step = st->step;
     const bool own = step->how != FAULT_NONE || step->service != SERVICE_NONE;
-    f->service = own ? step->service : st->trigger->service;
-    f->wipe = step->wipe;
-    memcpy(f->params.of[FAULT_PARAMS_LATENCY], step->by, sizeof step->by);
+    *ret = (struct scenario_fault){.whom = step->whom,
+                                   .how = step->how != FAULT_NONE ? step->how : st->trigger->how,
+                                   .service = own ? step->service : st->trigger->service,
+                                   .wipe = step->wipe};
+    if (step->by.us > 0) {
+        text_add(ret->params.of[FAULT_PARAMS_LATENCY], FAULT_PARAMS_LEN, "%s",
+                 scenario_time_of(step->by.us).text);
+    }
 
     /* The file is valid, because another of its triggers may suit the step's service. */
-    if (f->service != SERVICE_NONE && fault_of_service(f->how) == FAULT_NONE) {
+    if (ret->service != SERVICE_NONE && fault_of_service(ret->how) == FAULT_NONE) {
         return outcome_error(OUTCOME_USAGE, NULL, "%s breaks a whole process, not a single service",
-                             fault_word(f->how));
+                             fault_word(ret->how));
     }
 
-    char room[2 * NAME_LEN];
-    int code = target_find(target_of(st, step, room), t, st->cluster_status, &f->target);
-    snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, f->target));
+    const int code = scenario_whom_find(&step->whom, t, st->cluster_status, &ret->target);
+    snprintf(st->detail, sizeof st->detail, "%s", topology_name(t, ret->target));
+    st->subject = ret->target;
     return code;
 }
+
+/* -- The outcomes, for the answer of an exercise. -- */
+
+static const char *state_of(const struct scenario_fault *f)
+{
+    if (f->how == FAULT_DISK_SLOW) {
+        return "has a slow disk";
+    }
+    if (f->how == FAULT_HANG) {
+        return "hangs";
+    }
+    if (f->how == FAULT_UNPLUG) {
+        return "is unplugged";
+    }
+    return f->wipe ? "is down, and has lost its disk" : "is down";
+}
+
+static void add_cut(struct scenario_step_state *st, const struct cut *cut, const char *fate)
+{
+    const struct topology *t = &st->cluster->topology;
+    char from[MEMBERS_NAMES_LEN], to[MEMBERS_NAMES_LEN];
+    text_add(st->result, sizeof st->result, "messages %s %s %s %s %s",
+             cut->one_way ? "from" : "between", members_names(t, cut->from, from),
+             cut->one_way ? "to" : "and", members_names(t, cut->to, to), fate);
+}
+
+static void add_healed(struct scenario_step_state *st, const struct scenario_fault *f)
+{
+    text_add(st->result, sizeof st->result, "%s", st->result[0] != '\0' ? "; " : "");
+    if (!proc_id_some(f->target)) {
+        add_cut(st, &f->cut, "are no longer cut");
+        return;
+    }
+
+    text_add(st->result, sizeof st->result, "%s %s",
+             topology_name(&st->cluster->topology, f->target),
+             f->how == FAULT_DISK_SLOW ? "has a fast disk again" : "is back");
+}
+
+/* -- The steps. -- */
 
 static bool promises_split(const struct scenario *s)
 {
@@ -159,25 +186,49 @@ static int make(struct scenario_step_state *st, struct scenario_fault *f)
     return code;
 }
 
-int scenario_break_make(struct scenario_step_state *st, const struct scenario_step *step)
+static int aim(struct scenario_step_state *st, find_fault *find, struct scenario_fault *ret)
 {
-    struct scenario_fault f = {.whom = NULL};
+    st->ops->survey(st->ops->context, st->cluster_status);
+    if (find(st, ret) != OUTCOME_DONE) {
+        return OUTCOME_NO;
+    }
+
+    scenario_break_note_active(st, ret);
+    return OUTCOME_DONE;
+}
+
+/* On success, the fault is the last of `faults`. */
+static int make_lasting(struct scenario_step_state *st, find_fault *find)
+{
+    struct scenario_fault f;
+    scenario_traffic_await_setup(st);
     if (st->faults_n == SCENARIO_FAULTS_MAX) {
         return outcome_error(OUTCOME_CONFIG, NULL, "more than %d faults at a time",
                              SCENARIO_FAULTS_MAX);
     }
 
-    st->ops->survey(st->ops->context, st->cluster_status);
-    if (find(st, step, &f) != OUTCOME_DONE) {
-        return OUTCOME_NO;
-    }
+    TRY(aim(st, find, &f));
+    TRY(make(st, &f));
+    st->faults[st->faults_n++] = f;
+    return OUTCOME_DONE;
+}
 
-    scenario_break_note_active(st, &f);
-    int code = make(st, &f);
-    if (code == OUTCOME_DONE) {
-        st->faults[st->faults_n++] = f;
-    }
-    return code;
+int scenario_break_process(struct scenario_step_state *st)
+{
+    TRY(make_lasting(st, find_process));
+
+    const struct scenario_fault *f = &st->faults[st->faults_n - 1];
+    scenario_step_result(st, "%s %s", topology_name(&st->cluster->topology, f->target),
+                         state_of(f));
+    return OUTCOME_DONE;
+}
+
+int scenario_break_cut(struct scenario_step_state *st)
+{
+    TRY(make_lasting(st, find_cut));
+
+    add_cut(st, &st->faults[st->faults_n - 1].cut, "are lost");
+    return OUTCOME_DONE;
 }
 
 static void pass_until(const struct scenario_step_state *st, int64_t until_us)
@@ -188,18 +239,14 @@ static void pass_until(const struct scenario_step_state *st, int64_t until_us)
     }
 }
 
-int scenario_break_flap(struct scenario_step_state *st, const struct scenario_step *step,
-                        struct duration within)
+int scenario_break_flap(struct scenario_step_state *st)
 {
-    struct scenario_fault f = {.whom = NULL};
-    int64_t half_us = within.us / (2 * (int64_t)step->count);
+    const struct scenario_step *step = st->step;
+    const int64_t half_us = step->limit.us / (2 * (int64_t)step->count);
+    struct scenario_fault f;
+    scenario_traffic_await_setup(st);
+    TRY(aim(st, find_cut, &f));
 
-    st->ops->survey(st->ops->context, st->cluster_status);
-    if (find(st, step, &f) != OUTCOME_DONE) {
-        return OUTCOME_NO;
-    }
-
-    scenario_break_note_active(st, &f);
     for (uint32_t i = 0; i < step->count; i++) {
         TRY(make(st, &f));
 
@@ -220,44 +267,44 @@ int scenario_break_flap(struct scenario_step_state *st, const struct scenario_st
         }
         TRY(code);
     }
+
+    add_cut(st, &f.cut, "were lost for half of that time");
     return OUTCOME_DONE;
 }
 
-/* Whether a HEAL step means this fault. It names a fault as the step that made it did, or by the
+/* Whether a step `heal` means this fault. It names a fault as the step that made it did, or by the
  * processes that the fault's roles stood for. */
-static bool is_meant(const struct scenario_step_state *st, const struct scenario_step *step,
+static bool is_meant(const struct scenario_whom *whom, enum fault_kind how,
                      const struct scenario_fault *f)
 {
-    const struct topology *t = &st->cluster->topology;
-    const char *whom = whom_of(step);
-    if (step->how != FAULT_NONE && step->how != f->how) {
+    if (how != FAULT_NONE && how != f->how) {
         return false;
     }
-    if (whom == NULL || strcmp(whom, f->whom) == 0) {
+    if (whom->kind == SCENARIO_WHOM_NOBODY || scenario_whom_eq(whom, &f->whom)) {
         return true;
     }
-    if (proc_id_some(f->target)) {
-        return strcmp(whom, topology_name(t, f->target)) == 0;
-    }
 
-    char sides[SCENARIO_TEXT_LEN];
-    cut_text(&f->cut, t, sides, sizeof sides);
-    return strcmp(whom, sides) == 0;
+    const struct scenario_whom resolved = {
+        .kind = proc_id_some(f->target) ? SCENARIO_WHOM_TARGET : SCENARIO_WHOM_SIDES,
+        .target.proc = f->target,
+        .sides = {.from.procs = f->cut.from, .to.procs = f->cut.to}};
+    return scenario_whom_eq(whom, &resolved);
 }
 
-int scenario_break_undo(struct scenario_step_state *st, const struct scenario_step *step)
+static int undo(struct scenario_step_state *st, const struct scenario_whom *whom,
+                enum fault_kind how)
 {
-    const char *whom = whom_of(step);
     uint32_t left = 0;
     uint32_t met = 0;
     int code = OUTCOME_DONE;
 
     for (uint32_t i = 0; i < st->faults_n; i++) {
         const struct scenario_fault f = st->faults[i];
-        bool meant = is_meant(st, step, &f);
+        const bool meant = is_meant(whom, how, &f);
         met += meant;
         if (meant && code == OUTCOME_DONE) {
             code = st->ops->undo(st->ops->context, &f);
+            add_healed(st, &f);
         }
         if (!meant || code != OUTCOME_DONE) {
             st->faults[left++] = f;
@@ -265,8 +312,22 @@ int scenario_break_undo(struct scenario_step_state *st, const struct scenario_st
     }
 
     st->faults_n = left;
-    if (met == 0 && whom != NULL) {
-        return outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'", whom);
+    if (met == 0 && whom->kind != SCENARIO_WHOM_NOBODY) {
+        return outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'",
+                             whom->words);
+    }
+    if (met == 0) {
+        scenario_step_result(st, "there is nothing to heal");
     }
     return code;
+}
+
+int scenario_break_heal(struct scenario_step_state *st)
+{
+    return undo(st, &st->step->whom, st->step->how);
+}
+
+int scenario_break_undo_all(struct scenario_step_state *st)
+{
+    return undo(st, &(struct scenario_whom){.kind = SCENARIO_WHOM_NOBODY}, FAULT_NONE);
 }

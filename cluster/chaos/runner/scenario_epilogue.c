@@ -1,13 +1,14 @@
 #include "cluster/chaos/runner/scenario_epilogue.h"
 
+#include "cluster/chaos/scenario/scenario_compile.h"
 #include "cluster/lab/operator/call_traffic.h"
 
 #include <string.h>
 
 static const struct scenario_step register_phone = {.step = SCENARIO_REGISTER};
-static const struct scenario_step routed = {.step = SCENARIO_ROUTED, .within = "30s"};
+static const struct scenario_step routed = {.step = SCENARIO_ROUTED, .within = SCENARIO_TIME_S(30)};
 static const struct scenario_step traffic_off = {.step = SCENARIO_TRAFFIC_OFF};
-static const struct scenario_step quiet = {.step = SCENARIO_QUIET, .within = "120s"};
+static const struct scenario_step quiet = {.step = SCENARIO_QUIET, .within = SCENARIO_TIME_S(120)};
 
 static bool is(const struct check_result *r, const char *id)
 {
@@ -35,11 +36,15 @@ struct scenario_epilogue scenario_epilogue_plan(const struct scenario_phases *p,
 }
 
 /* A step of the epilogue that does not succeed is no failure. */
-static bool try_step(struct scenario_phases *p, const struct scenario_step *step)
+static bool try_step(struct scenario_phases *p, const struct scenario_step *written)
 {
+    struct scenario_step step = *written;
+    scenario_compile_step(p->state.scenario, &p->state.cluster->topology, &step);
+
     char ignored[CLUSTER_STATUS_WHY_LEN];
     outcome_capture(ignored, sizeof ignored);
-    const int code = scenario_step_run(&p->state, step);
+    const int code = scenario_step_run(&p->state, &step);
+    p->state.step = NULL;
     outcome_capture(NULL, 0);
     return code == OUTCOME_DONE;
 }
@@ -58,9 +63,8 @@ int scenario_epilogue_play(struct scenario_phases *p, struct scenario_epilogue e
         (void)try_step(p, &routed);
     }
 
-    /* With a detail, the step gave up waiting for SIP phones. */
     (void)try_step(p, &traffic_off);
-    if (try_step(p, &quiet) && st->detail[0] == '\0') {
+    if (try_step(p, &quiet) && st->is_delivered) {
         p->delivered_us = ops->now_us(ops->context);
     }
 

@@ -145,13 +145,17 @@ void scenario_lesson_say(struct scenario_lesson *l, const struct sim_world *worl
     if (step->choices[0] != '\0') {
         json_object_set_new(one, "choices", split(step->choices, SCENARIO_CHOICE_BAR));
     }
-    if (step->step == SCENARIO_ASK) {
+    if (step->answer[0] != '\0') {
         json_object_set_new(one, "answer", json_text_of(step->answer));
     }
     json_array_append_new(l->steps, one);
+}
 
+void scenario_lesson_claim(struct scenario_lesson *l, const struct sim_world *world,
+                           const struct scenario_step *step)
+{
     /* A later claim must not hide one that failed. */
-    if (step->step == SCENARIO_CLAIM && !json_is_false(json_object_get(l->claim, "holds"))) {
+    if (!json_is_false(json_object_get(l->claim, "holds"))) {
         json_decref(l->claim);
         l->claim = judge_claim(l, world, step);
     }

@@ -28,6 +28,9 @@ void scenario_lesson_say(struct scenario_lesson *l, const struct sim_world *worl
  * one. */
 bool scenario_lesson_saw(struct scenario_lesson *l, const struct sim_world *world,
                          const char *text);
+/* Judge the evidence of a step `claim`, after it was said. */
+void scenario_lesson_claim(struct scenario_lesson *l, const struct sim_world *world,
+                           const struct scenario_step *step);
 void scenario_lesson_deinit(struct scenario_lesson *l);
 
 #endif

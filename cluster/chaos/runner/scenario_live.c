@@ -50,7 +50,7 @@ static void survey(void *context, struct cluster_status *ret)
 static struct fault fault_of(const struct cluster *cluster, const struct scenario_fault *f)
 {
     if (f->how == FAULT_ENTRY) {
-        return break_entry(cluster, f->whom);
+        return break_entry(cluster, f->whom.words);
     }
     if (proc_id_some(f->target) && f->how != FAULT_SLOW) {
         return break_process(cluster, f->target, f->service, f->how);

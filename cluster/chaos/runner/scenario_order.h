@@ -1,16 +1,20 @@
-/* scenario_order: the steps that give Raft one order and go on: a timeout, a write, a registration,
- * a snapshot, a change of members, or a change to messages in flight. */
+/* scenario_order: the steps that give one process an order and go on, and what all steps with an
+ * order share. In a simulation they take no time, unless they wait for an idle phone. Each function
+ * prints why it cannot be done. */
 #ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_ORDER_H
 #define CLUSTER_CHAOS_RUNNER_SCENARIO_ORDER_H
 
 #include "cluster/chaos/runner/scenario_step.h"
 
-/* In a simulation this takes no time, unless it waits for an answer or an idle phone. Prints why
- * it cannot be done. */
-MUST_CHECK int scenario_order_give(struct scenario_step_state *state,
-                                   const struct scenario_step *step);
-/* The step `lead`. Outcomes as scenario_step_run. */
-MUST_CHECK int scenario_order_lead(struct scenario_step_state *st, const struct scenario_step *step,
-                                   int64_t until_us);
+/* Survey the cluster, and make the node that is the step's target its `subject`. */
+MUST_CHECK int scenario_order_aim(struct scenario_step_state *st);
+/* Send an order to a node without waiting for its effect. A refusal that comes at once is an
+ * error. */
+MUST_CHECK int scenario_order_send(struct scenario_step_state *st, struct proc_id node,
+                                   const struct msg *order);
+
+MUST_CHECK int scenario_order_register(struct scenario_step_state *st);
+MUST_CHECK int scenario_order_snapshot(struct scenario_step_state *st);
+MUST_CHECK int scenario_order_recover(struct scenario_step_state *st);
 
 #endif

@@ -20,23 +20,16 @@
 /* Virtual time is cheap, so a simulated `given` waits this much longer for a call. */
 #define FIRST_CALL_MS 120000
 
-/* A preserved call keeps its agent logged out, and any call keeps its gateway from home. */
-static bool needs_calls_over(const struct scenario_step *step)
-{
-    return step->step == SCENARIO_PRESERVED_OVER || step->step == SCENARIO_HEALTHY ||
-           step->step == SCENARIO_HOME || step->step == SCENARIO_QUIET;
-}
-
 static int64_t excess_us(struct duration mean, int64_t usual_ms)
 {
     return max(mean.us - usual_ms * 1000, INT64_C(0));
 }
 
 /* The extra time for a step that waits for a call, on a site where calls are rare. */
-static int64_t rarity_us(const struct topology_traffic *t, const struct scenario_step *step)
+static int64_t rarity_us(const struct topology_traffic *t, enum scenario_overtime_calls calls)
 {
     const int64_t mps =
-        t->agent_calls_mps + (step->step == SCENARIO_TRAFFIC ? t->phone_calls_mps : 0);
+        t->agent_calls_mps + (calls == SCENARIO_OVERTIME_ANY_CALL ? t->phone_calls_mps : 0);
     if (mps == 0) {
         return 0;
     }
@@ -45,7 +38,8 @@ static int64_t rarity_us(const struct topology_traffic *t, const struct scenario
 
 /* The extra time for a step that waits until calls end, on a site with long simulated calls. A call
  * that a fickle agent lets ring is long too, and keeps that agent from the next one. */
-static int64_t simulated_us(const struct scenario_step_state *st, const struct scenario_step *step)
+static int64_t simulated_us(const struct scenario_step_state *st,
+                            enum scenario_overtime_calls calls)
 {
     const struct topology_traffic *t = &st->cluster->topology.traffic;
     if (t->agent_calls_mps == 0 && t->phone_calls_mps == 0) {
@@ -54,11 +48,12 @@ static int64_t simulated_us(const struct scenario_step_state *st, const struct s
 
     const int64_t rung_us =
         t->fickle_percent > 0 ? st->cluster->topology.timers.ring_timeout.us : 0;
-    if (step->step == SCENARIO_ROUTED || step->step == SCENARIO_TRAFFIC) {
+    if (calls == SCENARIO_OVERTIME_ROUTED || calls == SCENARIO_OVERTIME_ANY_CALL) {
         /* A fickle agent lets the phone ring, and pauses for as long. */
-        return 2 * rung_us + (st->traffic_off ? 0 : rarity_us(t, step));
+        return 2 * rung_us + (st->traffic_off ? 0 : rarity_us(t, calls));
     }
-    if (!needs_calls_over(step) || (step->step != SCENARIO_PRESERVED_OVER && !st->traffic_off)) {
+    if (calls == SCENARIO_OVERTIME_NONE ||
+        (calls == SCENARIO_OVERTIME_LAST_CALL && !st->traffic_off)) {
         return 0;
     }
 
@@ -69,18 +64,19 @@ static int64_t simulated_us(const struct scenario_step_state *st, const struct s
 }
 
 struct duration scenario_overtime_grant(struct scenario_step_state *st,
-                                        const struct scenario_step *step, struct duration within)
+                                        enum scenario_overtime_calls calls)
 {
-    struct duration more = {simulated_us(st, step)};
-    const bool needs_phones = needs_calls_over(step) || step->step == SCENARIO_ROUTED;
+    struct duration more = {simulated_us(st, calls)};
+    const bool needs_phones =
+        calls != SCENARIO_OVERTIME_NONE && calls != SCENARIO_OVERTIME_ANY_CALL;
     const bool real = st->ops->world == NULL;
 
-    if (step->step == SCENARIO_TRAFFIC && st->is_preparing && !real) {
+    if (calls == SCENARIO_OVERTIME_ANY_CALL && st->is_preparing && !real) {
         more.us += duration_ms(FIRST_CALL_MS).us;
     }
     if (needs_phones && real && call_traffic_end_by_hand(st->client, st->cluster)) {
         snprintf(st->detail, sizeof st->detail, "after the calls by hand were hung up");
-        more.us += within.us;
+        more.us += st->step->limit.us;
     }
     return more;
 }

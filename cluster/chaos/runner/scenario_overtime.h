@@ -4,9 +4,20 @@
 
 #include "cluster/chaos/runner/scenario_step.h"
 
-/* For a step whose time `within` is up; 0 if calls are no excuse. Calls by hand never end, so this
- * hangs them up, says so in `st->detail`, and grants that time again. */
+/* What a step waits for, as far as calls decide how long that takes. */
+enum scenario_overtime_calls {
+    SCENARIO_OVERTIME_NONE,
+    SCENARIO_OVERTIME_ANY_CALL,  /* a call of any kind */
+    SCENARIO_OVERTIME_ROUTED,    /* a call that the controller routes */
+    SCENARIO_OVERTIME_PRESERVED, /* the end of the preserved calls */
+    /* The end of all calls: a preserved one keeps its agent logged out, and any call keeps its
+     * gateway from home. */
+    SCENARIO_OVERTIME_LAST_CALL
+};
+
+/* How much longer the current step may wait, now that its time is up. On real processes this hangs
+ * up the calls that were dialled by hand, because they never end by themselves. */
 struct duration scenario_overtime_grant(struct scenario_step_state *st,
-                                        const struct scenario_step *step, struct duration within);
+                                        enum scenario_overtime_calls calls);
 
 #endif

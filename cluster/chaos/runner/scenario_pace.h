@@ -30,17 +30,9 @@ MUST_CHECK int scenario_pace_finish(struct scenario_step_state *st,
 /* The effect of the next step; NONE at the end of a phase, or if the steps are not paced. */
 enum scenario_effect scenario_pace_next_effect(const struct scenario_step_state *st);
 
-/* The step has changed messages from the nodes `from` to the nodes `to`. */
-void scenario_pace_tampered(struct scenario_step_state *st, const struct scenario_step *step,
-                            uint64_t from, uint64_t to);
-/* The step `time_out`; `cluster_status` must be fresh. Prints any error. */
-MUST_CHECK int scenario_pace_time_out(struct scenario_step_state *st, struct proc_id node);
-/* The step `lead`, which holds an election if nobody can hand over. Outcomes as
- * scenario_step_run. */
-MUST_CHECK int scenario_pace_lead(struct scenario_step_state *st, const struct scenario_step *step,
-                                  int64_t until_us);
-/* The step `settled`: until a leader and all that it reaches have committed the same log, or it is
- * clear that none can. It never times out; `detail` says how it ended. */
-MUST_CHECK int scenario_pace_settle(struct scenario_step_state *st, int64_t until_us);
+/* The current step has dropped the messages from the nodes `from` to the nodes `to`. */
+void scenario_pace_dropped(struct scenario_step_state *st, uint64_t from, uint64_t to);
+/* It has made messages, or copies of them, arrive that much later. */
+void scenario_pace_delayed(struct scenario_step_state *st, int64_t by_us);
 
 #endif

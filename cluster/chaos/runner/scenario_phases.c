@@ -1,305 +1,251 @@
+/* A scenario has four phases: `given` prepares the cluster, `when` breaks it, `then` waits for its
+ * reaction, and `finally` repairs it. This file plays their steps in order, and decides what a
+ * failed step means for the rest of the run. It reads from the bottom up: the run, a phase, a list
+ * of steps, and one step. */
 #include "cluster/chaos/runner/scenario_phases.h"
+
 #include "cluster/chaos/runner/fault_aim.h"
 #include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_break.h"
+#include "cluster/chaos/runner/scenario_members.h"
 #include "cluster/chaos/runner/scenario_pace.h"
+#include "cluster/chaos/runner/scenario_record.h"
+#include "cluster/chaos/runner/scenario_restart.h"
 #include "cluster/chaos/runner/scenario_timed.h"
 #include "cluster/chaos/runner/scenario_workload.h"
-#include "cluster/chaos/scenario/all_nodes.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/scenario/scenario_compile.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
-#include "cluster/chaos/verdict/judge.h"
-#include "cluster/judge/text/json_text.h"
-#include "node/base/minmax.h"
 #include "node/config/topology_file.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define STARVED_MIN_US 1000000 /* shorter waits for a processor are normal */
+/* -- One step. -- */
 
-static int64_t now_us(const struct scenario_phases *p)
+/* Do a step. A change of the members is done when it is committed, unless the step must return at
+ * once, as in a lesson. */
+static int do_step(struct scenario_step_state *st, const struct scenario_step *step)
 {
-    return p->state.ops->now_us(p->state.ops->context);
+    TRY(scenario_step_run(st, step));
+    if (step->effect == SCENARIO_EFFECT_MEMBERS && !scenario_step_is_watched(st, step)) {
+        return scenario_members_await(st);
+    }
+    return OUTCOME_DONE;
 }
 
-static void note_step(struct scenario_phases *p, const struct scenario_step *step, int code)
+/* Whether a step that has failed is an outcome that an exercise reports, before it goes on.
+ *
+ * A step with a time always is: whether a `drop` finds a message at 12 ms depends on the code, and
+ * the file must still play after that has changed. Without times, only an order that Raft may
+ * refuse is, such as a `remove` without a majority. Under `given` none is, because the later steps
+ * count on it. */
+static bool is_answer(const struct scenario_phases *p, const struct scenario_step *step)
 {
-    static const char *const marks[] = {
-        [SCENARIO_STEP_OK] = "ok", [SCENARIO_STEP_SENT] = "sent", [SCENARIO_STEP_WARN] = "WARN"};
-
-    bool succeeded = code == OUTCOME_DONE;
-    double at = (double)(now_us(p) - p->began_us) / 1e6;
-    if (!p->quiet) {
-        const char *more = succeeded ? p->state.detail : p->state.why;
-        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? marks[p->state.mark] : "FAIL",
-                         scenario_steps_text(step), more[0] != '\0' ? ": " : "", more);
+    const struct scenario_step_state *st = &p->state;
+    if (st->setup.is_timed) {
+        return p->number != 0;
     }
-
-    if (!succeeded) {
-        char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
-        int64_t ms = duration_to_ms(scenario_step_within(step, &p->state.cluster->topology)) +
-                     duration_to_ms(p->state.overtime);
-        if (code == OUTCOME_TIMEOUT && (step->step == SCENARIO_READ || ms == 0)) {
-            snprintf(observed, sizeof observed, "%s", p->state.why);
-        } else if (code == OUTCOME_TIMEOUT) {
-            snprintf(observed, sizeof observed, "not within %g s: %s", (double)ms / 1000,
-                     p->state.why);
-        } else {
-            snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
-        }
-
-        json_t *missed =
-            json_pack("{s:o, s:o, s:s}", "title", json_text_of(scenario_steps_text(step)),
-                      "observed", json_text_of(observed), "advice",
-                      scenario_advice_for(&p->state, step, code == OUTCOME_TIMEOUT));
-        const struct scenario_step_wait *wait = &p->state.wait;
-        if (code == OUTCOME_TIMEOUT) {
-            json_object_set_new(missed, "from_us", json_integer(wait->from_us));
-            json_object_set_new(missed, "until_us", json_integer(wait->until_us));
-        }
-        if (code == OUTCOME_TIMEOUT && wait->starved_us >= STARVED_MIN_US) {
-            json_object_set_new(missed, "starved_us", json_integer(wait->starved_us));
-        }
-        json_array_append_new(p->failed, missed);
-    }
+    return st->setup.takes_refusals && !st->is_preparing && !p->has_actions &&
+           scenario_step_has(step, SCENARIO_STEP_REFUSABLE) && !scenario_step_is_interrupted(st);
 }
 
-/* Keep a step for the answer of an exercise (raft_steps.h). */
-static void note_played(struct scenario_phases *p, const struct scenario_step *step, int64_t at_us,
-                        int code)
+/* Make the reason of a failure the step's result. */
+static void take_as_answer(struct scenario_step_state *st, int code)
 {
-    char line[SCENARIO_STEPS_LINE_LEN];
-    json_t *one = json_pack(
-        "{s:s, s:I, s:o, s:I}", "phase", p->phase, "number", (json_int_t)p->number, "text",
-        json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
-
-    const bool changes_members =
-        scenario_steps_effect(p->state.scenario, step) == SCENARIO_EFFECT_MEMBERS;
-    const bool is_idle = step->step == SCENARIO_TIME_OUT && p->state.mark == SCENARIO_STEP_WARN;
-    if (code != OUTCOME_DONE) {
-        json_object_set_new(one, "result", json_text_of(p->state.why));
-    } else if ((changes_members && p->state.mark == SCENARIO_STEP_OK) || is_idle) {
-        json_object_set_new(one, "result", json_text_of(p->state.detail));
-    }
-
-    /* A leader that is to be removed hands over first. */
-    if (step->step == SCENARIO_LEAD || step->step == SCENARIO_REMOVE ||
-        step->step == SCENARIO_RECOVER) {
-        json_object_set_new(one, "hands_over_us", json_integer(max(p->state.pace.led_us, at_us)));
-    }
-    json_array_append_new(p->played, one);
+    const char *kind = code == OUTCOME_TIMEOUT ? "given up: " : "left out: ";
+    scenario_step_result(st, "%s%.300s", st->order != 0 ? "" : kind, st->why);
+    memcpy(st->detail, st->result, sizeof st->detail);
+    st->why[0] = '\0';
+    st->mark = SCENARIO_STEP_WARN;
 }
 
-/* Run a step until its effect is there. An error that it would print becomes the reason for its
- * failure instead. */
-static int run_step(struct scenario_phases *p, const struct scenario_step *step)
+/* An error that `act` would print becomes the reason for the step's failure instead. */
+static int attempt(struct scenario_step_state *st, const struct scenario_step *step,
+                   int (*act)(struct scenario_step_state *st, const struct scenario_step *step))
 {
     char error[CLUSTER_STATUS_WHY_LEN] = "";
-    const int64_t at_us = now_us(p);
-    scenario_pace_begin(&p->state, step);
-
     outcome_capture(error, sizeof error);
-    int code = scenario_step_run(&p->state, step);
-    if (code == OUTCOME_DONE) {
-        code = scenario_pace_finish(&p->state, step);
-    }
-
-    /* A real phone or a program of the user may supply what the site lacks, so the step had its
-     * chance. That nothing came is no fault of the cluster. */
-    const char *lack = scenario_steps_lack(step, &p->state.cluster->topology);
-    if (code == OUTCOME_TIMEOUT && lack != NULL) {
-        snprintf(p->state.why, sizeof p->state.why, "%s", lack);
-        code = OUTCOME_NO;
-    }
+    const int code = act(st, step);
     outcome_capture(NULL, 0);
-    scenario_step_wait_end(&p->state);
 
-    if (code != OUTCOME_DONE && p->state.why[0] == '\0') {
-        snprintf(p->state.why, sizeof p->state.why, "%s", error);
-    }
-
-    const bool is_left_out = code != OUTCOME_DONE && p->number != 0 && p->state.setup.is_timed;
-    if (is_left_out) {
-        snprintf(p->state.why, sizeof p->state.why, "left out: %.300s", error);
-        memcpy(p->state.detail, p->state.why, sizeof p->state.detail);
-        p->state.mark = SCENARIO_STEP_WARN;
-    }
-
-    if (p->played != NULL) {
-        note_played(p, step, at_us, code);
-    }
-    return is_left_out ? OUTCOME_DONE : code;
-}
-
-static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n);
-
-/* Whether a part of the step `restart` can succeed on this site, and after the steps so far. */
-static bool can_come(const struct scenario_step_state *st, const struct scenario_step *part)
-{
-    const struct topology *t = &st->cluster->topology;
-    if (scenario_steps_lack(part, t) != NULL) {
-        return false;
-    }
-    if (part->step == SCENARIO_PHONES_HOME) {
-        return st->cluster_status->fallback != FALLBACK_MANUAL;
-    }
-    if (part->step == SCENARIO_ROUTED) {
-        return !st->traffic_off && t->policies.login != LOGIN_MANUAL &&
-               st->rested < topology_agents_total(t);
-    }
-    return true;
-}
-
-/* Break one process, heal it, and wait until all that the site has is back. */
-static int restart_one(struct scenario_phases *p, const struct scenario_step *all, const char *name)
-{
-    static const struct scenario_step parts[] = {
-        {.step = SCENARIO_BREAK, .text = "one goes"},
-        {.step = SCENARIO_HEAL, .text = "it is back"},
-        {.step = SCENARIO_QUORUM, .text = "all nodes have a lease"},
-        {.step = SCENARIO_PHONES_HOME, .text = "all phones are at home"},
-        {.step = SCENARIO_PAIRED, .text = "both PG sides are whole"},
-        {.step = SCENARIO_PG_BACK, .text = "one of them is active"},
-        {.step = SCENARIO_ROUTED, .text = "calls are routed"},
-    };
-    struct scenario_step steps[sizeof parts / sizeof parts[0]];
-    uint32_t n = 0;
-
-    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        if (can_come(&p->state, &parts[i])) {
-            steps[n] = parts[i];
-            memcpy(steps[n++].within, all->within, sizeof all->within);
-        }
-    }
-
-    snprintf(steps[0].target, sizeof steps[0].target, "%s", name);
-    return run_steps(p, steps, n);
-}
-
-static int restart_all(struct scenario_phases *p, const struct scenario_step *step)
-{
-    const struct topology *t = &p->state.cluster->topology;
-    int code = OUTCOME_DONE;
-    for (uint32_t i = 0; i < t->procs_n && code == OUTCOME_DONE && !p->unjudged; i++) {
-        enum proc_kind kind = t->procs[i].kind;
-        if (kind == PROC_NODE || kind == PROC_PG || kind == PROC_ICM) {
-            code = restart_one(p, step, t->procs[i].name);
-        }
+    if (code != OUTCOME_DONE && st->why[0] == '\0') {
+        snprintf(st->why, sizeof st->why, "%s", error);
     }
     return code;
 }
 
-static bool is_played(const struct scenario_phases *p, const struct scenario_step *step)
+/* Give a step what it needs, do it, and wait for its effect. */
+static int play_step(struct scenario_phases *p, const struct scenario_step *step)
 {
-    if (step->branch != 0 && step->branch != max(p->state.scenario->branch, 1u)) {
-        return false;
+    struct scenario_step_state *st = &p->state;
+    const int64_t at_us = scenario_step_now_us(st);
+    scenario_pace_begin(st, step);
+
+    int code = attempt(st, step, do_step);
+    if (code != OUTCOME_DONE && is_answer(p, step)) {
+        take_as_answer(st, code);
+        code = OUTCOME_DONE;
+    }
+    if (code == OUTCOME_DONE) {
+        code = attempt(st, step, scenario_pace_finish);
+    }
+    scenario_step_wait_end(st);
+
+    /* A step such as `routed` has waited although the site has no callers, because a real phone or
+     * a program of the user might have called. That none did is no fault of the cluster. */
+    const char *lack = scenario_steps_lack(step, &st->cluster->topology);
+    if (code == OUTCOME_TIMEOUT && lack != NULL) {
+        snprintf(st->why, sizeof st->why, "%s", lack);
+        code = OUTCOME_NO;
     }
 
-    const char *policy = partition_text(p->state.cluster->topology.policies.partition);
-    return step->under[0] == '\0' || strcmp(step->under, policy) == 0;
+    if (code != OUTCOME_DONE) {
+        scenario_step_result(st, "%s", st->why);
+    }
+    if (p->played != NULL) {
+        scenario_record_played(p, step, at_us);
+    }
+    st->step = NULL;
+    return code;
 }
 
-/* Tell the pace which of the steps from `first` on come next. */
-static void look_ahead(struct scenario_phases *p, const struct scenario_step *first,
+/* -- A list of steps. -- */
+
+/* How long a step waits for its effect depends on the steps after it: a `write` does not wait if a
+ * `drop` follows. So tell the pace which steps come from `first` on. */
+static void look_ahead(struct scenario_pace *pace, const struct scenario_step *first,
                        const struct scenario_step *end)
 {
-    struct scenario_pace *pace = &p->state.pace;
     pace->following = pace->next = NULL;
-
     for (const struct scenario_step *step = first; step < end && pace->next == NULL; step++) {
-        if (!is_played(p, step)) {
+        if (step->is_skipped) {
             continue;
         }
         if (pace->following == NULL) {
             pace->following = step;
         }
-        if (scenario_steps_effect(p->state.scenario, step) != SCENARIO_EFFECT_NONE) {
+        if (step->effect != SCENARIO_EFFECT_NONE) {
             pace->next = step;
         }
     }
 }
 
-/* The steps `quiet` and `settled` wait for a cluster at rest. */
-static void end_workload(struct scenario_phases *p, const struct scenario_step *step)
-{
-    if (step->step == SCENARIO_QUIET || step->step == SCENARIO_SETTLED) {
-        scenario_workload_end(&p->state);
-    }
-
-    /* The client's last writes change the registry, so their time is not the step's. They may need
-     * an election. */
-    if (step->step == SCENARIO_SETTLED && !p->state.setup.is_random) {
-        p->state.pace.timers_held = false;
-        scenario_workload_await(&p->state);
-    }
-}
-
-/* The faults are undone, unless the state that the steps have left is the answer. */
+/* End the run without a verdict. Its faults are undone, except in a simulated exercise, where the
+ * state that the steps have left is the answer. */
 static int give_up(struct scenario_phases *p)
 {
     p->unjudged = true;
-    if (p->state.pace.may_hold) {
-        return OUTCOME_DONE;
-    }
-    return scenario_break_undo(&p->state, &(struct scenario_step){.step = SCENARIO_HEAL});
+    return p->state.pace.may_hold ? OUTCOME_DONE : scenario_break_undo_all(&p->state);
 }
 
-/* Run steps in their order. A step that times out is noted and the run continues, so that later
- * steps show how serious it is. A step that is impossible ends the run unjudged. */
-static int run_steps(struct scenario_phases *p, const struct scenario_step *steps, uint32_t n)
+/* Play a step of the list that ends at `end`. If it times out, the run goes on, so that later steps
+ * show how serious that is. If it is impossible, the run is given up. */
+static int play_in_list(struct scenario_phases *p, const struct scenario_step *step,
+                        const struct scenario_step *end)
 {
-    for (uint32_t i = 0; i < n; i++) {
-        if (steps[i].at[0] != '\0') {
-            scenario_timed_reach(&p->state, scenario_entries_us(steps[i].at));
-        }
-        if (p->state.ops->interrupted(p->state.ops->context)) {
-            return OUTCOME_INTERRUPTED;
-        }
+    struct scenario_step_state *st = &p->state;
+    if (scenario_step_is_interrupted(st)) {
+        return OUTCOME_INTERRUPTED;
+    }
 
-        if (steps == p->state.scenario->when) {
-            p->number = i + 1;
-        }
-        if (!is_played(p, &steps[i])) {
-            continue;
-        }
-        if (steps[i].step == SCENARIO_RESTART) {
-            int code = restart_all(p, &steps[i]);
-            if (code != OUTCOME_DONE || p->unjudged) {
-                return code;
-            }
-            continue;
-        }
+    scenario_step_prepare(st, step);
+    look_ahead(&st->pace, step + 1, end);
+    const int code = play_step(p, step);
+    if (code != OUTCOME_DONE && scenario_step_is_interrupted(st)) {
+        return OUTCOME_INTERRUPTED;
+    }
 
-        end_workload(p, &steps[i]);
-        look_ahead(p, &steps[i + 1], &steps[n]);
-        int code = run_step(p, &steps[i]);
-        if (code != OUTCOME_DONE && p->state.ops->interrupted(p->state.ops->context)) {
-            return OUTCOME_INTERRUPTED;
-        }
+    scenario_record_step(p, step, code);
+    if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
+        return give_up(p);
+    }
+    if (st->is_delivered) {
+        p->delivered_us = scenario_step_now_us(st);
+    }
+    return OUTCOME_DONE;
+}
 
-        note_step(p, &steps[i], code);
-        if (code != OUTCOME_DONE && code != OUTCOME_TIMEOUT) {
-            return give_up(p);
-        }
+/* A step `restart` stands for several steps for each process, and each has a line of its own. */
+static int play_restart(struct scenario_phases *p, const struct scenario_step *restart)
+{
+    const struct topology *t = &p->state.cluster->topology;
+    for (struct proc_id proc = {1}; proc.v <= t->procs_n; proc.v++) {
+        struct scenario_step parts[SCENARIO_RESTART_PARTS];
+        const uint32_t n = scenario_restart_parts(&p->state, restart, proc, parts);
 
-        /* With a detail, the step gave up waiting for SIP phones. */
-        if (steps[i].step == SCENARIO_QUIET && code == OUTCOME_DONE && p->state.detail[0] == '\0') {
-            p->delivered_us = now_us(p);
+        for (uint32_t i = 0; i < n && !p->unjudged; i++) {
+            TRY(play_in_list(p, &parts[i], &parts[n]));
         }
     }
     return OUTCOME_DONE;
 }
 
-static int run_phase(struct scenario_phases *p, const char *phase,
-                     const struct scenario_step *steps, uint32_t n)
+static int play_when_due(struct scenario_phases *p, const struct scenario_step *step,
+                         const struct scenario_step *end)
+{
+    if (scenario_time_is_set(&step->at)) {
+        scenario_timed_reach(&p->state, step->at.us);
+    }
+    if (step->is_skipped) {
+        return OUTCOME_DONE;
+    }
+    return step->step == SCENARIO_RESTART ? play_restart(p, step) : play_in_list(p, step, end);
+}
+
+/* -- The phases. -- */
+
+/* Only the steps of `when` have numbers, by which the answer of an exercise names them. */
+static int play_phase(struct scenario_phases *p, const char *phase,
+                      const struct scenario_step *steps, uint32_t n)
 {
     p->phase = phase;
-    p->state.is_preparing = strcmp(phase, "given") == 0;
     p->number = 0;
-    return run_steps(p, steps, n);
+    for (uint32_t i = 0; i < n && !p->unjudged; i++) {
+        if (steps == p->state.scenario->when) {
+            p->number = i + 1;
+        }
+        TRY(play_when_due(p, &steps[i], &steps[n]));
+    }
+    return OUTCOME_DONE;
+}
+
+/* The phase `when` of the search of Raft, which draws each step after it has seen the last one. */
+static int play_source(struct scenario_phases *p)
+{
+    struct scenario_step_state *st = &p->state;
+    struct scenario_step *step = NULL;
+    p->phase = "when";
+    for (p->number = 1; (step = p->source->next(p->source->context, st)) != NULL; p->number++) {
+        scenario_compile_step(st->scenario, &st->cluster->topology, step);
+        TRY(play_when_due(p, step, step + 1));
+    }
+    return OUTCOME_DONE;
+}
+
+/* The phases `when` and `then`, during which the workload writes and reads. */
+static int play_trial(struct scenario_phases *p, const struct scenario *s)
+{
+    struct scenario_step_state *st = &p->state;
+    scenario_workload_lead_in(st);
+
+    int code = p->source != NULL ? play_source(p) : play_phase(p, "when", s->when, s->when_count);
+
+    /* The answer finds an event's step by its time, so the next step must not begin in the same
+     * microsecond as the last one that had a time. */
+    if (st->setup.is_timed) {
+        scenario_timed_reach(st, scenario_step_now_us(st) + 1);
+    }
+    if (code == OUTCOME_DONE) {
+        code = play_phase(p, "then", s->then, s->then_count);
+    }
+
+    /* The workload ends by deleting its keys. After an error, real faults would prevent that. */
+    if (code == OUTCOME_DONE || st->ops->world != NULL) {
+        scenario_workload_end(st);
+    }
+    return code;
 }
 
 /* Tell the user where the run will differ from the files. */
@@ -318,197 +264,67 @@ static void announce(const struct scenario_step_state *st)
     }
 }
 
-static int run_source(struct scenario_phases *p)
-{
-    const struct scenario_step *step = NULL;
-    p->phase = "when";
-    for (p->number = 1; (step = p->source->next(p->source->context, &p->state)) != NULL;
-         p->number++) {
-        TRY(run_steps(p, step, 1));
-    }
-    return OUTCOME_DONE;
-}
-
-/* The phases `when` and `then`, under the workload. */
-static int run_trial(struct scenario_phases *p, const struct scenario *s)
-{
-    scenario_workload_lead_in(&p->state);
-
-    int code = p->source != NULL ? run_source(p) : run_phase(p, "when", s->when, s->when_count);
-    if (p->state.setup.is_timed) {
-        scenario_timed_reach(&p->state, now_us(p) + 1); /* so the answer tells the phases apart */
-    }
-    if (code == OUTCOME_DONE && !p->unjudged) {
-        code = run_phase(p, "then", s->then, s->then_count);
-    }
-
-    /* After an error some faults are still on, and would keep the keys from being deleted. */
-    if (code == OUTCOME_DONE || p->state.ops->world != NULL) {
-        scenario_workload_end(&p->state);
-    }
-    return code;
-}
-
 int scenario_phases_run(struct scenario_phases *p, const struct scenario *written,
                         const struct scenario_trigger *trigger)
 {
-    p->expanded = all_nodes_expand(written, &p->state.cluster->topology);
-    const struct scenario *s = p->expanded != NULL ? p->expanded : written;
+    struct scenario_step_state *st = &p->state;
+    p->compiled = scenario_compile(written, &st->cluster->topology);
+    const struct scenario *s = p->compiled;
 
     p->failed = json_array();
-    p->state.trigger = trigger;
-    p->state.scenario = s;
-    p->state.setup = scenario_setup_of(s, &p->state.cluster->topology);
-    scenario_pace_init(&p->state);
-    if (p->state.pace.is_on && p->source == NULL) {
+    st->trigger = trigger;
+    st->scenario = s;
+    st->setup = scenario_setup_of(s, &st->cluster->topology);
+    scenario_pace_init(st);
+    if (st->pace.is_on && p->source == NULL) {
         p->played = json_array();
-        p->state.requests = json_array();
+        p->orders = json_array();
+        st->requests = json_array();
     }
     if (!p->quiet) {
-        announce(&p->state);
+        announce(st);
     }
 
-    int code = run_phase(p, "given", s->given, s->given_count);
+    /* A cluster that never became ready proves nothing, even if a step only timed out. */
+    p->unjudged = false;
+    st->is_preparing = true;
+    int code = play_phase(p, "given", s->given, s->given_count);
+    st->is_preparing = false;
     p->unready = json_array_size(p->failed) > 0;
     p->unjudged = p->unready;
 
     if (code == OUTCOME_DONE && !p->unjudged) {
-        code = run_trial(p, s);
+        code = play_trial(p, s);
     }
-    if (code == OUTCOME_DONE && !p->unjudged) {
-        code = run_phase(p, "finally", s->finally, s->finally_count);
+    if (code == OUTCOME_DONE) {
+        code = play_phase(p, "finally", s->finally, s->finally_count);
     }
 
-    scenario_pace_end(&p->state);
+    scenario_pace_end(st);
     return code;
 }
 
 int scenario_phases_act(struct scenario_phases *p, const struct scenario_step *action)
 {
-    const struct scenario_step_ops *ops = p->state.ops;
-    const int64_t at_us = scenario_entries_us(action->at);
-    ops->pass_step(ops->context, at_us); /* also what the last action has made due at once */
-    scenario_timed_reach(&p->state, at_us);
-    if (ops->interrupted(ops->context)) {
+    struct scenario_step_state *st = &p->state;
+    struct scenario_step step = *action;
+    scenario_compile_step(st->scenario, &st->cluster->topology, &step);
+
+    st->ops->pass_step(st->ops->context, step.at.us); /* also what the last action made due */
+    scenario_timed_reach(st, step.at.us);
+    if (scenario_step_is_interrupted(st)) {
         return OUTCOME_INTERRUPTED;
     }
 
     p->phase = "actions";
     p->number = 0;
-    const int code = run_step(p, action);
-    note_step(p, action, code);
+    p->has_actions = true;
+    p->has_acted = p->has_acted || step.step != SCENARIO_END;
+
+    const int code = play_step(p, &step);
+    scenario_record_step(p, &step, code);
     p->unjudged = p->unjudged || code != OUTCOME_DONE;
     return code;
-}
-
-json_t *scenario_phases_lesson(const struct scenario_phases *p)
-{
-    if (p->state.lesson.steps == NULL) {
-        return NULL;
-    }
-    return json_pack("{s:o, s:O, s:I, s:I}", "title", json_text_of(p->state.scenario->title),
-                     "steps", p->state.lesson.steps, "branch",
-                     (json_int_t)max(p->state.scenario->branch, 1u), "setup",
-                     (json_int_t)p->state.lesson.setup);
-}
-
-/* Borrowed. NULL if a person has acted, because the run is then no longer the lesson. */
-static json_t *claim_of(const struct scenario_step_state *st)
-{
-    for (uint32_t i = 0; i < st->scenario->actions_count; i++) {
-        if (st->scenario->actions[i].step != SCENARIO_END) {
-            return NULL;
-        }
-    }
-    return st->lesson.claim;
-}
-
-/* NULL if no fault was skipped that the run needs. */
-static json_t *skipped_json(const struct scenario_step_state *st)
-{
-    if (st->skipped[0] == '\0' || st->setup.is_random) {
-        return NULL;
-    }
-
-    const uint32_t n = st->scenario->faults_count - st->played_n;
-    json_t *observed = json_text_of(st->skipped);
-    if (n > 1) {
-        json_text_add(observed, "; %u of %u faults were not made", n, st->scenario->faults_count);
-    }
-    return json_pack("{s:o, s:s}", "observed", observed, "advice", st->skipped_advice);
-}
-
-/* NULL if every fault that a person has written came on time, or not at all. */
-static json_t *put_off_json(const struct scenario_step_state *st)
-{
-    if (st->put_off_n == 0 || st->setup.is_random) {
-        return NULL;
-    }
-
-    json_t *text = json_text_of(st->put_off);
-    if (st->put_off_n > 1) {
-        json_text_add(text, " In all, %u of %u faults were put off.", st->put_off_n,
-                      st->scenario->faults_count);
-    }
-    return text;
-}
-
-json_t *scenario_phases_json(const struct scenario_phases *p, json_t *at_most_or_null)
-{
-    const struct scenario_step_state *st = &p->state;
-    json_t *steps = json_pack(
-        "{s:b, s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "safety_first", 1, "claim",
-        claim_of(st), "is_lesson", st->scenario->lesson > 0, "skipped", skipped_json(st),
-        "unjudged", (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
-        scenario_phases_lesson(p), "at_most", at_most_or_null, "left_out",
-        st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
-
-    json_t *put_off = put_off_json(st);
-    if (put_off != NULL) {
-        json_object_set_new(steps, "put_off", put_off);
-    }
-
-    if (p->played != NULL) {
-        json_object_set(steps, "played", p->played);
-        json_object_set(steps, "requests", st->requests);
-    }
-    if (p->unready) {
-        json_object_set_new(steps, "unready", json_true());
-    }
-    if (st->scenario->breaks_nothing) {
-        json_object_set_new(steps, "breaks_nothing", json_true());
-    }
-    if (st->scenario->raft_bug != SCENARIO_BUG_NONE) {
-        json_object_set_new(steps, "raft_bug", json_true());
-    }
-
-    json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency));
-    json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter));
-    return steps;
-}
-
-int scenario_phases_keep(const struct scenario_phases *p, const char *run_folder)
-{
-    char path[SCENARIO_PATH_LEN];
-    struct scenario played = *p->state.scenario;
-    const bool has_list = p->state.played != NULL && played.actions_count == 0;
-    char *whole = has_list ? realpath(run_folder, NULL) : NULL;
-    if (whole == NULL) {
-        return OUTCOME_DONE;
-    }
-
-    played.site = (struct scenario_site){.nodes = 0};
-    played.faults = p->state.played;
-    played.faults_count = p->state.played_n;
-    snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);
-
-    snprintf(path, sizeof path, "%s/topology.yaml", run_folder);
-    int code = judge_copy(path, played.topology); /* its name cannot clash with a user's file */
-    snprintf(path, sizeof path, "%s/" SCENARIO_PLAYED, run_folder);
-    free(whole);
-
-    TRY(code);
-    return scenario_save(&played, path);
 }
 
 void scenario_phases_free(struct scenario_phases *p)
@@ -521,6 +337,8 @@ void scenario_phases_free(struct scenario_phases *p)
     p->state.requests = NULL;
     free(p->state.played);
     p->state.played = NULL;
-    all_nodes_free(&p->expanded);
+    json_decref(p->orders);
+    p->orders = NULL;
+    scenario_compile_free(&p->compiled);
     scenario_lesson_deinit(&p->state.lesson);
 }

@@ -2,12 +2,6 @@
 
 #include "node/base/proc_set.h"
 
-static const struct msg_op_node_status *status_of(const struct scenario_step_state *st,
-                                                  struct proc_id node)
-{
-    return &st->cluster_status->procs[node.v - 1].node;
-}
-
 uint64_t scenario_reach_running(const struct scenario_step_state *st)
 {
     const struct members members = st->cluster_status->members;
@@ -67,7 +61,7 @@ uint64_t scenario_reach_leaders(const struct scenario_step_state *st)
 {
     uint64_t nodes = 0;
     PROC_SET_EACH (id, scenario_reach_running(st)) {
-        if (status_of(st, id)->raft == RAFT_STATE_LEADER) {
+        if (scenario_step_status(st, id)->raft == RAFT_STATE_LEADER) {
             nodes |= proc_set_of(id);
         }
     }
@@ -79,7 +73,7 @@ struct proc_id scenario_reach_true_leader(const struct scenario_step_state *st)
     PROC_SET_EACH (leader, scenario_reach_leaders(st)) {
         uint64_t followers = 0;
         PROC_SET_EACH (id, scenario_reach(st, leader)) {
-            if (status_of(st, id)->term == status_of(st, leader)->term) {
+            if (scenario_step_status(st, id)->term == scenario_step_status(st, leader)->term) {
                 followers |= proc_set_of(id);
             }
         }

@@ -1,7 +1,7 @@
 #include "cluster/chaos/runner/scenario_request.h"
 
+#include "cluster/chaos/runner/scenario_order.h"
 #include "cluster/chaos/runner/scenario_pace.h"
-#include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/host/process/slowdown.h"
 
@@ -13,18 +13,6 @@
 #define ANSWER_MS      5000 /* longer than a node takes to refuse */
 #define NO_FORWARD     "off"
 #define REFUSED        "refused"
-
-int scenario_request_send(struct scenario_step_state *st, struct proc_id node,
-                          const struct msg *order)
-{
-    struct msg_op_done done = {.reason = REASON_TIMEOUT};
-    TRY(operator_send(st->client, node, order, st->ops->notice_ms, &done));
-
-    if (done.reason != REASON_NONE) {
-        st->mark = SCENARIO_STEP_SENT;
-    }
-    return OUTCOME_DONE;
-}
 
 /* A node logs only the requests that it gets and serves. The answer of an exercise has a row for
  * each step, so the steps keep their requests too. Returns whether the node is down. */
@@ -63,8 +51,8 @@ static const char *ask(struct scenario_step_state *st, const struct scenario_ste
 {
     const struct topology *t = &st->cluster->topology;
     uint32_t ms = ANSWER_MS;
-    if (step->within[0] != '\0') {
-        ms = (uint32_t)duration_to_ms(scenario_step_within(step, t));
+    if (step->limit.us > 0) {
+        ms = (uint32_t)duration_to_ms(step->limit);
     } else if (st->ops->world != NULL) {
         ms *= slowdown_of(t); /* the link to real processes does that itself */
     }
@@ -129,9 +117,12 @@ static bool awaits_answer(const struct scenario_step_state *st, const struct sce
     return step->value[0] != '\0' || (st->pace.timers_held && next != SCENARIO_EFFECT_TIME);
 }
 
-int scenario_request_write(struct scenario_step_state *st, const struct scenario_step *step,
-                           struct proc_id node)
+int scenario_request_write(struct scenario_step_state *st)
 {
+    TRY(scenario_order_aim(st));
+
+    const struct scenario_step *step = st->step;
+    const struct proc_id node = st->subject;
     struct msg order = {.kind = MSG_OP_COMMAND, .op_command.verb = OP_VERB_FORWARD};
     struct msg_op_command *c = &order.op_command;
     if (step->value[0] == '\0') {
@@ -151,7 +142,7 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
     }
 
     if (!awaits_answer(st, step)) {
-        return scenario_request_send(st, node, &order);
+        return scenario_order_send(st, node, &order);
     }
 
     enum reason reason = REASON_NONE;
@@ -165,17 +156,19 @@ int scenario_request_write(struct scenario_step_state *st, const struct scenario
     return OUTCOME_DONE;
 }
 
-int scenario_request_read(struct scenario_step_state *st, const struct scenario_step *step,
-                          struct proc_id node)
+int scenario_request_read(struct scenario_step_state *st)
 {
-    const bool local = scenario_steps_is_local_read(st->scenario, step);
+    TRY(scenario_order_aim(st));
+
+    const struct scenario_step *step = st->step;
+    const struct proc_id node = st->subject;
     struct msg order = {.kind = MSG_OP_COMMAND,
-                        .op_command = {.verb = OP_VERB_READ, .local = local}};
+                        .op_command = {.verb = OP_VERB_READ, .local = step->is_local}};
     snprintf(order.op_command.number, sizeof order.op_command.number, "%s", number_of(st, step));
 
     const bool is_down = note_request(st, node, &order.op_command);
     if (step->value[0] == '\0' && scenario_step_is_watched(st, step) && !is_down) {
-        return scenario_request_send(st, node, &order);
+        return scenario_order_send(st, node, &order);
     }
 
     enum reason reason = REASON_TIMEOUT;
@@ -184,6 +177,7 @@ int scenario_request_read(struct scenario_step_state *st, const struct scenario_
     if (step->value[0] != '\0' && strcmp(found, step->value) != 0) {
         snprintf(st->why, sizeof st->why, "the read of %s at %s gave `%.24s`, and not `%s`",
                  order.op_command.number, name, found, step->value);
+        st->got_other_answer = true;
         return OUTCOME_TIMEOUT;
     }
 

@@ -3,6 +3,7 @@
 #include "cluster/chaos/runner/link_delay.h"
 #include "cluster/chaos/runner/scenario_live.h"
 #include "cluster/chaos/runner/scenario_phases.h"
+#include "cluster/chaos/runner/scenario_record.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/chaos/scenario/scenario_setup.h"
 #include "cluster/chaos/verdict/judge.h"
@@ -405,7 +406,7 @@ static const char *site_of(const struct run *r)
 static int judge(struct run *r, json_t **ret_verdict)
 {
     char path[WORKDIR_PATH_MAX + 32];
-    json_t *steps = scenario_phases_json(&r->phases, r->options->at_most);
+    json_t *steps = scenario_record_json(&r->phases, r->options->at_most);
     const struct runfile_scenario rehearsal = {
         .scenario = r->options->scenario->name,
         .title = r->options->scenario->title,
@@ -437,7 +438,7 @@ static int judge(struct run *r, json_t **ret_verdict)
         return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
-    TRY(scenario_phases_keep(&r->phases, r->folder));
+    TRY(scenario_record_keep(&r->phases, r->folder));
     if (r->options->report_folder != NULL) {
         TRY(scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict));
     }

@@ -3,7 +3,7 @@
 #include "cluster/chaos/runner/link_delay.h"
 #include "cluster/chaos/runner/scenario_epilogue.h"
 #include "cluster/chaos/runner/scenario_phases.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/runner/scenario_record.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_setup.h"
@@ -254,7 +254,8 @@ static struct sim_fault fault_of(const struct scenario_fault *f)
                               .amounts = fault_params_amounts(&f->params)};
 
     if (f->how == FAULT_ENTRY) {
-        snprintf(fault.entry, sizeof fault.entry, "%s", f->whom);
+        snprintf(fault.entry, sizeof fault.entry, "%.*s", (int)sizeof fault.entry - 1,
+                 f->whom.words);
     }
     return fault;
 }
@@ -271,7 +272,8 @@ static int make(void *context, struct scenario_fault *f, int64_t *ret_t0_us)
         *ret_t0_us = sim_world_now(s->world);
         return OUTCOME_DONE;
     }
-    return outcome_error(OUTCOME_NO, NULL, "%s %s", f->whom, sim_world_obstacle(s->world, &fault));
+    return outcome_error(OUTCOME_NO, NULL, "%s %s", f->whom.words,
+                         sim_world_obstacle(s->world, &fault));
 }
 
 static int undo(void *context, const struct scenario_fault *f)
@@ -391,7 +393,7 @@ static int keep(struct scenario_sim *s, const struct history *h, const json_t *s
                                                .steps = steps,
                                                .delivered_us = s->phases.delivered_us};
     TRY(sim_run_keep(o->folder, h, &rehearsal));
-    TRY(scenario_phases_keep(&s->phases, o->folder));
+    TRY(scenario_record_keep(&s->phases, o->folder));
 
     json_t *verdict = NULL;
     TRY(judge_again(o->folder, NULL, &verdict));
@@ -446,7 +448,7 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
     ret->results_n = check_run(&h, s->options->scenario->promises,
                                s->options->scenario->promises_count, ret->results, &ret->verdict);
 
-    json_t *steps = scenario_phases_json(&s->phases, s->options->at_most);
+    json_t *steps = scenario_record_json(&s->phases, s->options->at_most);
     if (s->options->figures != NULL) {
         judged_figures(&h, steps, s->options->figures);
     }
@@ -502,7 +504,7 @@ static int play_steps(struct scenario_sim *s)
     const struct scenario *scenario = s->options->scenario;
     s->steps_until_us = INT64_MAX;
     if (scenario->actions_count > 0) {
-        s->steps_until_us = scenario_entries_us(scenario->actions[0].at) - 1;
+        s->steps_until_us = scenario->actions[0].at.us - 1;
     }
 
     /* The times of an exact scenario count from zero. */
@@ -539,15 +541,14 @@ static int play_actions(struct scenario_sim *s)
 static struct sim_raft_options raft_options(const struct scenario_sim *sim)
 {
     const struct scenario *s = sim->options->scenario;
-    return (struct sim_raft_options){
-        .trace_logs = sim->setup.traces_logs,
-        .trace_messages = s->raft_trace,
-        .latency = {max(scenario_entries_us(s->raft_latency), 0)},
-        .batch = s->raft_batch,
-        .hurries_members = sim->setup.is_timed,
-        .bug = s->raft_bug == SCENARIO_BUG_NONE ? SIM_BUG_NONE : SIM_BUG_COUNTS_OLD_TERMS,
-        .timers_held = &sim->phases.state.pace.timers_held,
-        .timer_seed = sim->setup.has_one_answer ? sim->options->seed : 0};
+    return (struct sim_raft_options){.trace_logs = sim->setup.traces_logs,
+                                     .trace_messages = s->raft_trace,
+                                     .latency = {s->raft_latency.us},
+                                     .batch = s->raft_batch,
+                                     .bug = s->raft_bug,
+                                     .timers_held = &sim->phases.state.pace.timers_held,
+                                     .timer_seed =
+                                         sim->setup.has_one_answer ? sim->options->seed : 0};
 }
 
 /* A member without a log of its own is in the highest term too, or that term could be won again. */

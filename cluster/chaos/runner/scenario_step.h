@@ -14,8 +14,8 @@
 
 /* What a step broke or cut. */
 struct scenario_fault {
-    const char *whom;      /* as written in the file: a target, or the sides of a cut */
-    struct proc_id target; /* the process it resolved to; none: a cut */
+    struct scenario_whom whom; /* as the file names it: a target, or the sides of a cut */
+    struct proc_id target;     /* the process it resolved to; none: a cut */
     enum service service;
     enum fault_kind how;
     struct cut cut;
@@ -62,17 +62,16 @@ struct scenario_step_wait {
     int64_t starved_us;        /* for how much of it the command waited for a processor */
 };
 
-/* See scenario_pace.h. All zero: the steps follow one another at once. */
+/* The state of scenario_pace.h. All zero: the steps follow one another at once. */
 struct scenario_pace {
     bool is_on;       /* the cluster has only Raft */
-    bool may_hold;    /* and it is simulated, and no lesson */
+    bool may_hold;    /* and it is simulated, and its file does not set the pace itself */
     bool timers_held; /* at this moment; the simulated replicas read it */
     /* The step after the current one, and the first one that has an effect; NULL: none. */
     const struct scenario_step *following, *next;
     enum scenario_effect owed;     /* of the last step, if nobody has waited for it yet */
     bool is_restless;              /* a ballot or a replication may be under way */
     bool past_opening;             /* a step other than `time_out` was played */
-    struct proc_id subject;        /* the node that got the last order */
     uint64_t deprived;             /* the nodes that still lose messages by a step `drop` */
     int64_t delayed_until_us;      /* when the last delayed message arrives */
     int64_t led_us;                /* when the current step last stopped waiting for a leader */
@@ -85,9 +84,17 @@ struct scenario_step_state {
     const struct cluster *cluster;
     struct operator_client *client;
     struct cluster_status *cluster_status;
-    const struct scenario *scenario;
+    const struct scenario *scenario; /* compiled */
     struct scenario_setup setup;
     const struct scenario_trigger *trigger;
+    const struct scenario_step *step; /* that is being played */
+    int64_t until_us;                 /* when its time is up */
+    struct proc_id subject;           /* the node that it has given an order; none: it has not */
+    uint32_t order; /* its change of the members, as 1 + the number of sim_world_order_member */
+    enum membership wanted; /* by that change */
+    bool may_stand_by;      /* or else a standby, if it cannot vote */
+    bool is_delivered;      /* it has seen all calls over, and all records delivered */
+    bool got_other_answer;  /* it is a read, which has not given the step's `value` */
     struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */
     uint32_t faults_n;
     struct proc_id active; /* the PG side that was active before the first of them */
@@ -128,17 +135,33 @@ struct scenario_step_state {
     char detail
         /* what the step found or broke, for the progress line; may be "" */
         [CLUSTER_STATUS_WHY_LEN];
+    /* Its outcome in the answer of an exercise; "": the servers' events tell all of it. */
+    char result[CLUSTER_STATUS_WHY_LEN];
 };
 
-/* How long a step may take. The file gives the time for the profile lab; in another profile it
- * grows in proportion to the time that phones take to go home. LOOK_ON depends on the traffic, so
- * its time is the same in all profiles. In an exact scenario LOOK_ON and FAULTS last just as long
- * as the file says. */
-struct duration scenario_step_within(const struct scenario_step *step, const struct topology *t);
-/* Run a step, giving up after its time. OUTCOME_TIMEOUT: it timed out (`why` says what was missing,
- * nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
-MUST_CHECK int scenario_step_run(struct scenario_step_state *state,
-                                 const struct scenario_step *step);
+/* What sets a kind of step apart for its pace, besides its need and its effect. */
+enum scenario_step_trait {
+    SCENARIO_STEP_ELECTS = 1 << 0,    /* if there is no leader, it holds an election itself */
+    SCENARIO_STEP_UNDOES = 1 << 1,    /* it ends faults, which it names without looking anyone up */
+    SCENARIO_STEP_SETTLES = 1 << 2,   /* it ends only when the servers are at rest */
+    SCENARIO_STEP_REFUSABLE = 1 << 3, /* it is an order that Raft may rightly refuse */
+    SCENARIO_STEP_HANDS_OVER = 1 << 4, /* it may make another server stand */
+};
+
+/* Do what must come before a step's own time begins. */
+void scenario_step_prepare(struct scenario_step_state *st, const struct scenario_step *step);
+/* Run a compiled step, giving up after its limit. OUTCOME_TIMEOUT: it timed out (`why` says what
+ * was missing, nothing is printed); OUTCOME_INTERRUPTED; any other error has been printed. */
+MUST_CHECK int scenario_step_run(struct scenario_step_state *st, const struct scenario_step *step);
+bool scenario_step_has(const struct scenario_step *step, enum scenario_step_trait trait);
+/* Set the step's `result`. */
+__attribute__((format(printf, 2, 3))) void scenario_step_result(struct scenario_step_state *st,
+                                                                const char *format, ...);
+int64_t scenario_step_now_us(const struct scenario_step_state *st);
+bool scenario_step_is_interrupted(const struct scenario_step_state *st);
+/* What a node said in the last survey. */
+const struct msg_op_node_status *scenario_step_status(const struct scenario_step_state *st,
+                                                      struct proc_id node);
 /* Query all processes. An unplugged node still answers the operator, but the cluster cannot reach
  * it, so it is marked as lost. */
 void scenario_step_survey(struct scenario_step_state *st);

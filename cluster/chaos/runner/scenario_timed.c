@@ -1,7 +1,6 @@
 #include "cluster/chaos/runner/scenario_timed.h"
 
 #include "cluster/chaos/runner/scenario_reach.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
@@ -24,12 +23,6 @@ void scenario_timed_reach(struct scenario_step_state *st, int64_t at_us)
     }
 }
 
-static const struct msg_op_node_status *status_of(const struct scenario_step_state *st,
-                                                  struct proc_id node)
-{
-    return &st->cluster_status->procs[node.v - 1].node;
-}
-
 static const struct member *member_of(const struct scenario_step_state *st, struct proc_id running)
 {
     return &sim_life_parts(sim_proc_life(sim_world_proc(st->ops->world, running))).node->member;
@@ -41,7 +34,7 @@ static uint64_t find_healthy(const struct scenario_step_state *st)
     uint64_t healthy = 0;
     PROC_SET_EACH (id, design_kind(&st->cluster->topology, PROC_NODE)) {
         const bool runs = st->cluster_status->procs[id.v - 1].state == CLUSTER_STATUS_UP;
-        healthy |= runs && !status_of(st, id)->abstains ? proc_set_of(id) : 0;
+        healthy |= runs && !scenario_step_status(st, id)->abstains ? proc_set_of(id) : 0;
     }
     return healthy;
 }
@@ -55,7 +48,7 @@ static uint64_t find_lost_promotions(const struct scenario_step_state *st, uint6
     const uint64_t term = replica_seam_last_term(&member_of(st, candidate)->replica);
     uint64_t standbys = 0;
     PROC_SET_EACH (id, healthy) {
-        if (!proc_set_has(status_of(st, id)->voters, id) &&
+        if (!proc_set_has(scenario_step_status(st, id)->voters, id) &&
             replica_seam_last_term(&member_of(st, id)->replica) > term) {
             standbys |= proc_set_of(id);
         }
@@ -68,10 +61,7 @@ static uint64_t find_lost_promotions(const struct scenario_step_state *st, uint6
  * During a change they may differ about the voters, so that must hold by the list of each. */
 static bool must_settle(const struct scenario_step_state *st)
 {
-    const struct scenario *s = st->scenario;
-    const int64_t latency_us = max(scenario_entries_us(s->raft_latency), 0) +
-                               max(scenario_entries_us(s->link_latency), 0) +
-                               max(scenario_entries_us(s->link_jitter), 0);
+    const int64_t latency_us = scenario_latency_us(st->scenario);
     const struct topology_timers *timers = &st->cluster->topology.timers;
     if (min(timers->raft_election.us, timers->raft_spread.us) < 4 * max(latency_us, LEAST_US)) {
         return false;
@@ -85,7 +75,7 @@ static bool must_settle(const struct scenario_step_state *st)
 
     const uint64_t healthy = find_healthy(st);
     PROC_SET_EACH (id, healthy) {
-        const struct members own = {.voters = status_of(st, id)->voters};
+        const struct members own = {.voters = scenario_step_status(st, id)->voters};
         if (!members_majority(own, healthy & ~find_lost_promotions(st, healthy, id))) {
             return false;
         }
@@ -96,8 +86,8 @@ static bool must_settle(const struct scenario_step_state *st)
 /* What the server still lacks, as the rest of a sentence; NULL: nothing. */
 static const char *lack_of(const struct scenario_step_state *st, struct proc_id id)
 {
-    const struct msg_op_node_status *leader = status_of(st, st->cluster_status->leader);
-    const struct msg_op_node_status *own = status_of(st, id);
+    const struct msg_op_node_status *leader = scenario_step_status(st, st->cluster_status->leader);
+    const struct msg_op_node_status *own = scenario_step_status(st, id);
     const struct member *member = member_of(st, id);
 
     if (own->term != leader->term || own->applied != leader->last) {
@@ -116,17 +106,13 @@ static const char *lack_of(const struct scenario_step_state *st, struct proc_id 
         return "does not answer its client";
     }
 
-    /* Of two removals that were each allowed, the second is refused if it would leave one voter. */
-    const bool may_change =
-        st->faults_n == 0 &&
-        members_change_problem(&st->cluster->topology, st->cluster_status->members, id,
-                               MEMBERSHIP_SPARE) == NULL;
-    return may_change && sim_world_is_changing(st->ops->world, id)
+    /* A change that concerns a server which is down may wait for that server. */
+    return st->faults_n == 0 && sim_world_is_changing(st->ops->world, id)
                ? "waits for a change of its membership"
                : NULL;
 }
 
-static bool is_settled(struct scenario_step_state *st)
+static bool have_caught_up(struct scenario_step_state *st)
 {
     const struct topology *t = &st->cluster->topology;
     const struct proc_id leader = st->cluster_status->leader;
@@ -143,16 +129,17 @@ static bool is_settled(struct scenario_step_state *st)
             snprintf(st->why, sizeof st->why,
                      "%s %s; it has applied entry %" PRIu64 " in term %" PRIu64
                      ", and the leader %s has entry %" PRIu64 " in term %" PRIu64,
-                     topology_name(t, id), lack, status_of(st, id)->applied,
-                     status_of(st, id)->term, topology_name(t, leader), status_of(st, leader)->last,
-                     status_of(st, leader)->term);
+                     topology_name(t, id), lack, scenario_step_status(st, id)->applied,
+                     scenario_step_status(st, id)->term, topology_name(t, leader),
+                     scenario_step_status(st, leader)->last,
+                     scenario_step_status(st, leader)->term);
             return false;
         }
     }
     return true;
 }
 
-int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
+int scenario_timed_settle(struct scenario_step_state *st)
 {
     const struct scenario_step_ops *ops = st->ops;
     const struct topology_timers *timers = &st->cluster->topology.timers;
@@ -168,7 +155,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
 
         const int64_t now_us = ops->now_us(ops->context);
         scenario_step_survey(st);
-        if (now_us >= st->pace.delayed_until_us && is_settled(st)) {
+        if (now_us >= st->pace.delayed_until_us && have_caught_up(st)) {
             snprintf(st->detail, sizeof st->detail, "they have settled");
             return OUTCOME_DONE;
         }
@@ -176,7 +163,7 @@ int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us)
             snprintf(st->detail, sizeof st->detail, "with these faults they need not settle");
             return OUTCOME_DONE;
         }
-        if (now_us >= until_us + delayed_us) {
+        if (now_us >= st->until_us + delayed_us) {
             return OUTCOME_TIMEOUT;
         }
     }

@@ -12,6 +12,6 @@
 void scenario_timed_reach(struct scenario_step_state *st, int64_t at_us);
 /* The step `settled`. If the running servers are a healthy majority, they must elect a leader, and
  * all of them must catch up with it; else OUTCOME_TIMEOUT, and `why` says what is missing. */
-MUST_CHECK int scenario_timed_settle(struct scenario_step_state *st, int64_t until_us);
+MUST_CHECK int scenario_timed_settle(struct scenario_step_state *st);
 
 #endif

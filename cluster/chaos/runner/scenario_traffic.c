@@ -1,5 +1,8 @@
 #include "cluster/chaos/runner/scenario_traffic.h"
 
+#include "cluster/chaos/runner/scenario_await.h"
+#include "cluster/lab/operator/call_traffic.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -33,9 +36,9 @@ static struct legs count_legs(struct scenario_step_state *st)
     return legs;
 }
 
-bool scenario_traffic_is_up(struct scenario_step_state *st, const struct scenario_step *step,
-                            bool time_is_up)
+static bool is_up(struct scenario_step_state *st, bool time_is_up)
 {
+    const struct scenario_step *step = st->step;
     struct legs legs = count_legs(st);
     st->saw_leg = st->saw_leg || legs.up + legs.in_setup > 0;
     if (time_is_up && legs.up > 0) {
@@ -55,18 +58,41 @@ bool scenario_traffic_is_up(struct scenario_step_state *st, const struct scenari
     return false;
 }
 
-bool scenario_traffic_has_setup(struct scenario_step_state *st)
+static bool is_mixed(struct scenario_step_state *st)
 {
-    return count_legs(st).in_setup > 0;
+    return is_up(st, st->overtime.us > 0);
 }
 
-bool scenario_traffic_is_unanswered(struct scenario_step_state *st)
+static bool has_one_leg(struct scenario_step_state *st)
 {
-    if (!st->saw_leg || !st->is_preparing || st->ops->world == NULL) {
-        return false;
+    return is_up(st, true);
+}
+
+int scenario_traffic_await(struct scenario_step_state *st)
+{
+    const int code = scenario_await(
+        st, (struct scenario_await){
+                .holds = is_mixed, .suffices = has_one_leg, .calls = SCENARIO_OVERTIME_ANY_CALL});
+
+    if (code != OUTCOME_TIMEOUT || !st->saw_leg || !st->is_preparing || st->ops->world == NULL) {
+        return code;
     }
 
     snprintf(st->detail, sizeof st->detail, "calls are made, but hardly any is answered");
     st->mark = SCENARIO_STEP_WARN;
-    return true;
+    return OUTCOME_DONE;
+}
+
+void scenario_traffic_await_setup(struct scenario_step_state *st)
+{
+    const bool waits = st->faults_n == 0 && st->cluster->topology.traffic.agent_calls_mps > 0;
+    while (waits && scenario_step_now_us(st) < st->until_us && count_legs(st).in_setup == 0) {
+        st->ops->pass_ms(st->ops->context, 1);
+    }
+}
+
+int scenario_traffic_stop(struct scenario_step_state *st)
+{
+    st->traffic_off = true;
+    return call_traffic_set(st->client, st->cluster, false);
 }

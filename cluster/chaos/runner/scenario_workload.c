@@ -1,6 +1,6 @@
 #include "cluster/chaos/runner/scenario_workload.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/runner/scenario_restart.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/minmax.h"
@@ -13,7 +13,6 @@
 #define ORDER_TRIES      3 /* a session that breaks loses the order */
 #define POLL_MS          50
 #define WRITES_PER_BATCH 10
-#define RESTART_STEPS    7 /* a step `restart` plays so many steps for each process */
 
 static bool has_workload(const struct scenario_step_state *st)
 {
@@ -24,8 +23,9 @@ static int64_t steps_us(const struct topology *t, const struct scenario_step *st
 {
     int64_t us = 0;
     for (uint32_t i = 0; i < n; i++) {
-        const uint32_t times = steps[i].step == SCENARIO_RESTART ? RESTART_STEPS * t->procs_n : 1;
-        us += times * scenario_step_within(&steps[i], t).us;
+        const uint32_t times =
+            steps[i].step == SCENARIO_RESTART ? SCENARIO_RESTART_PARTS * t->procs_n : 1;
+        us += times * steps[i].limit.us;
     }
     return us;
 }
@@ -38,7 +38,7 @@ static uint32_t at_most_s(const struct scenario_step_state *st)
     int64_t us = 0;
     for (uint32_t i = 0; i < s->faults_count; i++) {
         const struct scenario_entry *e = &s->faults[i];
-        us = max(us, scenario_entries_us(e->at) + scenario_entries_us(e->lasts));
+        us = max(us, e->at.us + e->lasts.us);
     }
 
     us += steps_us(t, s->when, s->when_count) + t->timers.live_bound.us;
@@ -64,7 +64,7 @@ static struct workload_plan plan_of(const struct scenario_step_state *st)
                                   .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
                                   .read_at = s->read_at,
                                   .sparing = outruns_log(s),
-                                  .timeout = {max(scenario_entries_us(s->client_timeout), 0)}};
+                                  .timeout = {s->client_timeout.us}};
 }
 
 /* A plan without writes and reads ends the workload. Returns whether it is known to be at work. */

@@ -4,6 +4,7 @@ rehome_library(scenario
         bundled_promises.c
         scenario.c
         scenario_checks.c
+        scenario_compile.c
         scenario_entries.c
         scenario_file.c
         scenario_fit.c
@@ -16,6 +17,8 @@ rehome_library(scenario
         scenario_show.c
         scenario_site.c
         scenario_steps.c
+        scenario_time.c
+        scenario_whom.c
     USES lifecycle sim)
 
 rehome_test(manual USES scenario manual)

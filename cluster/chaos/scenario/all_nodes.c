@@ -49,20 +49,16 @@ static void add_at_each_link(struct scenario *s, const struct scenario_entry *wr
     }
 }
 
-struct scenario *all_nodes_expand(const struct scenario *s, const struct topology *t)
+void all_nodes_expand(const struct scenario *s, const struct topology *t, struct scenario *copy)
 {
     uint32_t found = 0;
     for (uint32_t i = 0; i < s->faults_count; i++) {
         found += strcmp(s->faults[i].target, ALL_NODES) == 0;
     }
-    if (found == 0) {
-        return NULL;
-    }
 
-    struct scenario *copy = memory_new(1, sizeof *copy);
-    *copy = *s;
-    copy->lose_quorum = true;
-    copy->faults = memory_new(s->faults_count + (size_t)found * NODES_MAX, sizeof *copy->faults);
+    copy->lose_quorum = s->lose_quorum || found > 0;
+    copy->faults =
+        memory_new(s->faults_count + (size_t)found * NODES_MAX + 1, sizeof *copy->faults);
     copy->faults_count = 0;
 
     for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
@@ -73,15 +69,5 @@ struct scenario *all_nodes_expand(const struct scenario *s, const struct topolog
         } else {
             add_at_each_node(copy, e, t);
         }
-    }
-    return copy;
-}
-
-void all_nodes_free(struct scenario **expanded)
-{
-    if (*expanded != NULL) {
-        free((*expanded)->faults);
-        free(*expanded);
-        *expanded = NULL;
     }
 }

@@ -9,10 +9,8 @@
 
 /* Whether the names of all nodes fit into the `sides` of a fault. */
 bool all_nodes_fit(const struct topology *t);
-/* A copy of the scenario in which such faults are spelt out; NULL if it has none. The copy borrows
- * everything but its list from `s`, and may lose the quorum. */
-struct scenario *all_nodes_expand(const struct scenario *s, const struct topology *t);
-/* Accepts NULL. */
-void all_nodes_free(struct scenario **expanded);
+/* Give `copy` a list of faults of its own, in which such faults are spelt out. If there are any,
+ * it may lose the quorum. The caller frees the list. */
+void all_nodes_expand(const struct scenario *s, const struct topology *t, struct scenario *copy);
 
 #endif

@@ -6,9 +6,12 @@
 #ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_H
 #define CLUSTER_CHAOS_SCENARIO_SCENARIO_H
 
+#include "cluster/chaos/scenario/scenario_time.h"
+#include "cluster/chaos/scenario/scenario_whom.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/lab/fault/cut.h"
 #include "cluster/lab/fault/fault_params.h"
+#include "cluster/sim/sim_bug.h"
 #include "cluster/terminal/outcome.h"
 #include "node/base/err.h"
 #include "node/base/fault.h"
@@ -227,8 +230,8 @@ enum scenario_read { SCENARIO_READ_NONE, SCENARIO_READ_LOCAL, SCENARIO_READ_LINE
 struct scenario_step {
     enum scenario_step_kind step;
     /* Zero or empty: not specified. */
-    char at[FAULT_PARAMS_LEN]; /* of an action or a timed step: the time since the start */
-    char within[NAME_LEN];
+    struct scenario_time at; /* of an action or a timed step: the time since the start */
+    struct scenario_time within;
     char text[SCENARIO_STEP_TEXT_LEN];
     uint32_t count;
     char target[NAME_LEN];
@@ -241,13 +244,23 @@ struct scenario_step {
     char number[NUMBER_LEN], value[NUMBER_LEN];
     enum scenario_read read;
     uint32_t message;
-    char by[FAULT_PARAMS_LEN];
+    struct scenario_time by;
     char choices[SCENARIO_TEXT_LEN], answer[SCENARIO_TEXT_LEN];
     char under[NAME_LEN]; /* the only value of the policy `partition` under which it is played */
     uint32_t branch;      /* the only choice after which it is played, from 1 */
     char show[SCENARIO_TEXT_LEN]; /* words of SCENARIO_PANELS, with blanks between them */
     char evidence[SCENARIO_STEP_TEXT_LEN];
     char fails[SCENARIO_TEXT_LEN]; /* the ids of the checks that a lesson breaks on purpose */
+    /* Whether the file has this step, and its `within`. If not, the frame has supplied them. */
+    bool is_written, has_own_limit;
+
+    /* What the runner uses in place of the words above; set by scenario_compile. */
+    struct scenario_whom whom;
+    struct duration limit; /* `within` under the timers of the site */
+    enum scenario_requires need;
+    enum scenario_effect effect;
+    bool is_local;   /* of a read */
+    bool is_skipped; /* it is for another policy or branch */
 };
 
 #define SCENARIO_CHOICE_BAR " | "
@@ -277,9 +290,6 @@ static inline bool scenario_is_action(const struct scenario_step *step)
            (kind >= SCENARIO_TIME_OUT && kind <= SCENARIO_DUPLICATE) || kind == SCENARIO_END;
 }
 
-/* The bugs that a scenario can plant in a simulation. */
-enum scenario_bug { SCENARIO_BUG_NONE, SCENARIO_BUG_COUNTS_OLD_TERMS };
-
 /* What a fault can be aimed at (cluster/chaos/runner/fault_moment.h). */
 enum scenario_moment {
     SCENARIO_MOMENT_NONE,
@@ -292,8 +302,8 @@ enum scenario_moment {
 
 /* An entry of the list `faults`. */
 struct scenario_entry {
-    char at[FAULT_PARAMS_LEN]; /* counted from the start of the step that plays the list */
-    char lasts[FAULT_PARAMS_LEN];
+    struct scenario_time at; /* counted from the start of the step that plays the list */
+    struct scenario_time lasts;
     enum fault_kind fault;
     enum scenario_moment upon; /* awaited from `at` on */
     char target[NAME_LEN];
@@ -304,6 +314,7 @@ struct scenario_entry {
     bool wipe;    /* the target also loses its disk; only in the simulation */
     bool overlap; /* a cut that does not wait for other faults of its processes */
     struct fault_params params;
+    struct scenario_whom whom; /* set by scenario_compile */
 };
 
 /* A cluster described by its sizes (scenario_site.h). */
@@ -371,13 +382,14 @@ struct scenario {
     struct scenario_entry *faults; /* in the order of time */
     uint32_t faults_count;
     bool lose_quorum;        /* the faults may affect a majority of the nodes */
+    bool drawn;              /* chance chose the faults, so a run is as good without some of them */
     bool exact;              /* its times are kept to the microsecond (nemesis.h) */
     uint32_t lookups;        /* registry lookups a second, for REG-3 */
     uint32_t writes;         /* of the workload, a second */
     uint32_t reads;          /* the same, on a schedule */
     enum scenario_read read; /* their kind, and that of the steps; NONE: linearizable */
     enum raft_role read_at;  /* where the scheduled reads go; UNAVAILABLE: to any node */
-    char client_timeout[FAULT_PARAMS_LEN]; /* of the workload; "": the default */
+    struct scenario_time client_timeout; /* of the workload; unset: the default */
     /* Replaces the topology's settings for snapshots, unless it is 0. */
     uint32_t snapshot_every;
     uint32_t fickle_percent; /* replaces that of the topology's traffic */
@@ -393,17 +405,17 @@ struct scenario {
     uint32_t lesson;     /* its place in the course; 0: the scenario is no lesson */
     uint32_t branch;     /* the choice that is played at its step `choose`; 0: the first */
     bool start_together; /* see struct sim_world_config */
-    /* The standing delay between any two nodes (link_delay.h); "": none. */
-    char link_latency[FAULT_PARAMS_LEN], link_jitter[FAULT_PARAMS_LEN];
+    /* The standing delay between any two nodes (link_delay.h). */
+    struct scenario_time link_latency, link_jitter;
     /* For the simulation; see struct sim_raft_options. */
     bool raft_trace;
-    char raft_latency[FAULT_PARAMS_LEN];
+    struct scenario_time raft_latency;
     uint32_t raft_batch;
-    enum scenario_bug raft_bug;
+    enum sim_bug raft_bug;
     struct scenario_log *logs;
     uint32_t logs_count;
     char seed[NAME_LEN];          /* the default seed for `rehome sim`; may be "" */
-    char file[SCENARIO_PATH_LEN]; /* the source file; "": drawn from a seed */
+    char file[SCENARIO_PATH_LEN]; /* the source file; "": it has none */
 };
 
 static inline bool scenario_has_site(const struct scenario *s)
@@ -420,7 +432,7 @@ static inline bool scenario_is_exercise(const struct scenario *s)
 /* Whether it is an exercise whose steps have times (cluster/chaos/runner/scenario_timed.h). */
 static inline bool scenario_is_timed(const struct scenario *s)
 {
-    return scenario_is_exercise(s) && s->when_count > 0 && s->when[0].at[0] != '\0';
+    return scenario_is_exercise(s) && s->when_count > 0 && scenario_time_is_set(&s->when[0].at);
 }
 
 /* Whether it describes its cluster itself, instead of naming a topology. */
@@ -436,10 +448,10 @@ static inline bool scenario_is_seed(const struct scenario *s)
            s->then_count == 1 && s->finally_count == 1;
 }
 
-/* Whether chance chose its faults, so that a run is as good without some of them. */
-static inline bool scenario_is_drawn(const struct scenario *s)
+/* The longest time that a message of Raft is under way in the simulation, beyond a fast network. */
+static inline int64_t scenario_latency_us(const struct scenario *s)
 {
-    return s->file[0] == '\0' || (scenario_is_seed(s) && s->lose_quorum && s->seed[0] != '\0');
+    return s->raft_latency.us + s->link_latency.us + s->link_jitter.us;
 }
 
 /* The seed that the simulation plays if the command line names none. */

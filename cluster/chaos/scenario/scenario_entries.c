@@ -21,8 +21,8 @@ static const cyaml_strval_t moments[] = {{"vote", SCENARIO_MOMENT_VOTE},
                                          {"pg_switch", SCENARIO_MOMENT_PG_SWITCH}};
 
 static const cyaml_schema_field_t fields[] = {
-    CYAML_FIELD_STRING("at", CYAML_FLAG_DEFAULT, struct scenario_entry, at, 1),
-    CYAML_FIELD_STRING("for", CYAML_FLAG_DEFAULT, struct scenario_entry, lasts, 1),
+    CYAML_FIELD_STRING("at", CYAML_FLAG_DEFAULT, struct scenario_entry, at.text, 1),
+    CYAML_FIELD_STRING("for", CYAML_FLAG_DEFAULT, struct scenario_entry, lasts.text, 1),
     WORD(fault, CYAML_FLAG_DEFAULT, faults),
     WORD(upon, MAYBE, moments),
     CYAML_FIELD_STRING("target", MAYBE, struct scenario_entry, target, 1),
@@ -36,24 +36,6 @@ static const cyaml_schema_field_t fields[] = {
 
 const cyaml_schema_value_t scenario_entries_schema = {
     CYAML_VALUE_MAPPING(CYAML_FLAG_DEFAULT, struct scenario_entry, fields)};
-
-int64_t scenario_entries_us(const char *time)
-{
-    struct duration d = {-1};
-    return number_read_duration(time, &d) ? d.us : -1;
-}
-
-void scenario_entries_time(int64_t us, char ret[FAULT_PARAMS_LEN])
-{
-    const unsigned hundredths = (unsigned)(us / 10000);
-    snprintf(ret, FAULT_PARAMS_LEN, "%u.%02us", hundredths / 100, hundredths % 100);
-}
-
-void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN])
-{
-    ASSERT(us >= 0 && us <= UINT32_MAX);
-    snprintf(ret, FAULT_PARAMS_LEN, "%u.%03ums", (unsigned)us / 1000, (unsigned)us % 1000);
-}
 
 const char *scenario_entries_whom(const struct scenario_entry *e)
 {
@@ -115,17 +97,17 @@ static void judge_params(struct yaml_file *f, const struct scenario_entry *e, ui
 static void judge_times(struct yaml_file *f, const struct scenario_entry *e, uint32_t i)
 {
     const yaml_node_t *at = yaml_file_at(f, "faults[%u].at", i);
-    if (scenario_entries_us(e->at) < 0) {
+    if (e->at.us < 0) {
         yaml_file_complain(f, at, "for example 2.5s; " NUMBER_TIME_UNITS, "at '%s' is not a time",
-                           e->at);
-    } else if (i > 0 && scenario_entries_us(e->at) < scenario_entries_us(e[-1].at)) {
+                           e->at.text);
+    } else if (i > 0 && e->at.us < e[-1].at.us) {
         yaml_file_complain(f, at, "move the line up", "%s is earlier than the fault before it",
-                           e->at);
+                           e->at.text);
     }
-    if (scenario_entries_us(e->lasts) <= 0) {
+    if (e->lasts.us <= 0) {
         yaml_file_complain(f, yaml_file_at(f, "faults[%u].for", i),
                            "for example 5s or 300ms; " NUMBER_TIME_UNITS,
-                           "for '%s' is not a duration", e->lasts);
+                           "for '%s' is not a duration", e->lasts.text);
     }
 }
 

@@ -10,10 +10,6 @@ extern const cyaml_schema_value_t scenario_entries_schema; /* of one entry */
 /* Complain about errors that the schema cannot express. Returns whether any needs networks that can
  * be cut. */
 bool scenario_entries_judge(struct yaml_file *f, const struct scenario *s);
-/* Convert a valid entry's `at` or `lasts` to microseconds, and back. */
-int64_t scenario_entries_us(const char *time);
-void scenario_entries_time(int64_t us, char ret[FAULT_PARAMS_LEN]); /* in hundredths of a second */
-void scenario_entries_exact_time(int64_t us, char ret[FAULT_PARAMS_LEN]);
 /* The entry's `target` or its `sides`, or else words for the subject of its moment. */
 const char *scenario_entries_whom(const struct scenario_entry *e);
 /* Whether it has neither, and hits the process at which its moment comes. */

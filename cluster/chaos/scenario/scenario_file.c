@@ -39,7 +39,9 @@ static const cyaml_strval_t partition_words[] = {PARTITION_MAP(PARTITION_WORD)};
 #undef PARTITION_WORD
 static const cyaml_strval_t read_at_words[] = {{"leader", RAFT_STATE_LEADER},
                                                {"follower", RAFT_STATE_FOLLOWER}};
-static const cyaml_strval_t bug_words[] = {{"counts-old-terms", SCENARIO_BUG_COUNTS_OLD_TERMS}};
+#define BUG_WORD(name, word, ...) {word, SIM_BUG_##name},
+static const cyaml_strval_t bug_words[] = {SIM_BUG_MAP(BUG_WORD)};
+#undef BUG_WORD
 
 static const cyaml_schema_field_t trigger_fields[] = {
     CYAML_FIELD_STRING("name", ALWAYS, struct scenario_trigger, name, 1),
@@ -97,7 +99,7 @@ static const cyaml_schema_value_t promise_schema = {
                      scenario_steps_reads, COUNT(scenario_steps_reads)),  \
     CYAML_FIELD_ENUM("read_at", CYAML_FLAG_STRICT | MAYBE, struct scenario, read_at, \
                      read_at_words, COUNT(read_at_words)),                \
-    CYAML_FIELD_STRING("client_timeout", MAYBE, struct scenario, client_timeout, 1), \
+    CYAML_FIELD_STRING("client_timeout", MAYBE, struct scenario, client_timeout.text, 1), \
     CYAML_FIELD_UINT("snapshot_every", MAYBE, struct scenario, snapshot_every), \
     CYAML_FIELD_UINT("fickle_percent", MAYBE, struct scenario, fickle_percent), \
     LIST(partition, MAYBE, partition_schema, PARTITION_COUNT),            \
@@ -110,14 +112,15 @@ static const cyaml_schema_value_t promise_schema = {
     LIST(then, phases, scenario_steps_schema, STEPS_MAX),                 \
     LIST(finally, phases, scenario_steps_schema, STEPS_MAX),              \
     LIST(promises, MAYBE, promise_schema, PROMISES_MAX),                  \
+    CYAML_FIELD_BOOL("drawn", MAYBE, struct scenario, drawn),             \
     CYAML_FIELD_BOOL("exact", MAYBE, struct scenario, exact),             \
     CYAML_FIELD_BOOL("lose_quorum", MAYBE, struct scenario, lose_quorum), \
     LIST(faults, MAYBE, scenario_entries_schema, SCENARIO_ENTRIES_MAX),   \
-    CYAML_FIELD_STRING("link_latency", MAYBE, struct scenario, link_latency, 1), \
-    CYAML_FIELD_STRING("link_jitter", MAYBE, struct scenario, link_jitter, 1), \
+    CYAML_FIELD_STRING("link_latency", MAYBE, struct scenario, link_latency.text, 1), \
+    CYAML_FIELD_STRING("link_jitter", MAYBE, struct scenario, link_jitter.text, 1), \
     CYAML_FIELD_BOOL("start_together", MAYBE, struct scenario, start_together), \
     CYAML_FIELD_BOOL("raft_trace", MAYBE, struct scenario, raft_trace),   \
-    CYAML_FIELD_STRING("raft_latency", MAYBE, struct scenario, raft_latency, 1), \
+    CYAML_FIELD_STRING("raft_latency", MAYBE, struct scenario, raft_latency.text, 1), \
     CYAML_FIELD_UINT("raft_batch", MAYBE, struct scenario, raft_batch),   \
     CYAML_FIELD_ENUM("raft_bug", CYAML_FLAG_STRICT | MAYBE, struct scenario, raft_bug, \
                      bug_words, COUNT(bug_words)),                        \
@@ -369,12 +372,11 @@ static void judge_cluster(struct yaml_file *f, const struct scenario *s)
     }
 }
 
-static void judge_delay(struct yaml_file *f, const char *key, const char *time)
+static void judge_delay(struct yaml_file *f, const char *key, const struct scenario_time *time)
 {
-    const int64_t us = scenario_entries_us(time);
-    if (time[0] != '\0' && (us < 0 || us > LATENCY_MAX_US)) {
+    if (time->us < 0 || time->us > LATENCY_MAX_US) {
         yaml_file_complain(f, yaml_file_at(f, "%s", key), "for example 10ms; " NUMBER_TIME_UNITS,
-                           "%s '%s' is not a time of at most 1s", key, time);
+                           "%s '%s' is not a time of at most 1s", key, time->text);
     }
 }
 
@@ -392,11 +394,11 @@ static void judge_clients(struct yaml_file *f, const struct scenario *s)
     judge_rate(f, "writes", s->writes, WORKLOAD_RATE_MAX);
     judge_rate(f, "reads", s->reads, WORKLOAD_RATE_MAX);
 
-    const int64_t us = scenario_entries_us(s->client_timeout);
-    if (s->client_timeout[0] != '\0' && (us < 1000 || us > TIMEOUT_MAX_US)) {
-        yaml_file_complain(f, yaml_file_at(f, "client_timeout"),
-                           "for example 500ms; " NUMBER_TIME_UNITS,
-                           "client_timeout '%s' is not a time from 1ms to 60s", s->client_timeout);
+    const int64_t us = s->client_timeout.us;
+    if (scenario_time_is_set(&s->client_timeout) && (us < 1000 || us > TIMEOUT_MAX_US)) {
+        yaml_file_complain(
+            f, yaml_file_at(f, "client_timeout"), "for example 500ms; " NUMBER_TIME_UNITS,
+            "client_timeout '%s' is not a time from 1ms to 60s", s->client_timeout.text);
     }
 }
 
@@ -409,9 +411,9 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
                            (long long)SCENARIO_SEED_MAX);
     }
 
-    judge_delay(f, "raft_latency", s->raft_latency);
-    judge_delay(f, "link_latency", s->link_latency);
-    judge_delay(f, "link_jitter", s->link_jitter);
+    judge_delay(f, "raft_latency", &s->raft_latency);
+    judge_delay(f, "link_latency", &s->link_latency);
+    judge_delay(f, "link_jitter", &s->link_jitter);
     if (s->fickle_percent > 100) {
         yaml_file_complain(f, yaml_file_at(f, "fickle_percent"), "for example 10",
                            "fickle_percent must be from 0 to 100");
@@ -444,10 +446,9 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_partition(f, s);
 
     struct scenario_steps_needs needs = scenario_steps_judge(f, s);
-    const bool delays =
-        scenario_entries_us(s->link_latency) > 0 || scenario_entries_us(s->link_jitter) > 0;
+    const bool delays = s->link_latency.us > 0 || s->link_jitter.us > 0;
     needs.cuts = scenario_entries_judge(f, s) || needs.cuts || delays;
-    needs.simulation = needs.simulation || s->raft_bug != SCENARIO_BUG_NONE || s->logs_count > 0;
+    needs.simulation = needs.simulation || s->raft_bug != SIM_BUG_NONE || s->logs_count > 0;
     if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);
     }
@@ -460,6 +461,52 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_needs(f, s);
     judge_promises(f, s);
     return f->faults == 0 ? ERR_OK : ERR_INVALID;
+}
+
+/* -- From the file's words to values. -- */
+
+/* An invalid time is kept as such, and the rules above complain of it. */
+static void read_time(struct scenario_time *time)
+{
+    time->us = scenario_time_read(time->text);
+}
+
+static void read_steps(struct scenario_step *steps, uint32_t n)
+{
+    for (uint32_t i = 0; i < n; i++) {
+        struct scenario_step *step = &steps[i];
+        read_time(&step->at);
+        read_time(&step->within);
+        read_time(&step->by);
+        step->is_written = true;
+        step->has_own_limit = scenario_time_is_set(&step->within);
+    }
+}
+
+static void read_values(struct scenario *s)
+{
+    read_time(&s->client_timeout);
+    read_time(&s->link_latency);
+    read_time(&s->link_jitter);
+    read_time(&s->raft_latency);
+    for (uint32_t i = 0; i < s->faults_count; i++) {
+        read_time(&s->faults[i].at);
+        read_time(&s->faults[i].lasts);
+    }
+
+    read_steps(s->given, s->given_count);
+    read_steps(s->when, s->when_count);
+    read_steps(s->then, s->then_count);
+    read_steps(s->finally, s->finally_count);
+    read_steps(s->actions, s->actions_count);
+}
+
+/* Up to release 2.0.0, a drawn file had no key `drawn`. `rehome chaos` printed its whole frame
+ * under its own name, and `rehome sim` the frame of a seed. */
+static bool is_drawn_without_key(struct yaml_file *f, const struct scenario *s)
+{
+    const bool of_chaos = strcmp(s->name, "chaos") == 0 && has_key(f, "triggers");
+    return of_chaos || (scenario_is_seed(s) && s->lose_quorum && s->seed[0] != '\0');
 }
 
 /* For these numbers, 0 differs from the default. */
@@ -516,12 +563,15 @@ static enum err take(struct yaml_file *f, enum err opened, struct scenario **ret
     }
     if (err == ERR_OK) {
         note_given(f, data);
+        read_values(data);
     }
     if (err == ERR_OK && is_short) {
         scenario_frame_complete(data, f->path);
     }
     if (err == ERR_OK) {
-        err = judge(f, data);
+        struct scenario *s = data;
+        s->drawn = s->drawn || (!has_key(f, "drawn") && is_drawn_without_key(f, s));
+        err = judge(f, s);
     }
 
     if (err != ERR_OK) {

@@ -4,12 +4,17 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/lab/breaking/target.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/name.h"
 
 #include <string.h>
 
-#define UNNAMED         "exercise"
-#define EXERCISE_WITHIN "20s"
+#define UNNAMED           "exercise"
+#define EXERCISE_WITHIN_S 20
+#define SLOW_LATENCY_US   10000
+/* For each entry of a step `entries`: twice its round trip, and this much for the disks. */
+#define ENTRY_LATENCIES 4
+#define ENTRY_SYNCS_US  20000
 
 #define COUNT(a) ((uint32_t)(sizeof(a) / sizeof(a)[0]))
 
@@ -24,46 +29,46 @@
 
 /* -- The defaults. -- */
 
-#define STEP(kind, limit, words) {.step = SCENARIO_##kind, .within = limit, .text = words}
-#define HEALTHY                  STEP(HEALTHY, "30s", "the cluster is healthy")
-#define TRAFFIC_OFF              STEP(TRAFFIC_OFF, "5s", "no new calls")
-#define RECOVERY                 STEP(LOOK_ON, "10s", "the bound for a recovery has passed")
-#define QUIET                    STEP(QUIET, "60s", "all calls are over and all records delivered")
-#define SETTLED                  STEP(SETTLED, "20s", "all nodes hold the same state")
+#define STEP(kind, seconds, words) \
+    {.step = SCENARIO_##kind, .within = SCENARIO_TIME_S(seconds), .text = words}
+#define HEALTHY     STEP(HEALTHY, 30, "the cluster is healthy")
+#define TRAFFIC_OFF STEP(TRAFFIC_OFF, 5, "no new calls")
+#define RECOVERY    STEP(LOOK_ON, 10, "the bound for a recovery has passed")
+#define QUIET       STEP(QUIET, 60, "all calls are over and all records delivered")
+#define SETTLED     STEP(SETTLED, 20, "all nodes hold the same state")
 
 static const char all_backends[][NAME_LEN] = {"local", "netns", "sim"};
 static const char sim_backend[][NAME_LEN] = {"sim"};
 static const struct scenario_trigger crash[] = {
     {.name = "crash", .how = FAULT_CRASH, .text = "for steps of your own that break"}};
 
-static const struct scenario_step given_calls[] = {HEALTHY,
-                                                   STEP(LOOK_ON, "3s", "calls have begun")};
-static const struct scenario_step when_faults[] = {STEP(FAULTS, "15s", "the faults came and went")};
+static const struct scenario_step given_calls[] = {HEALTHY, STEP(LOOK_ON, 3, "calls have begun")};
+static const struct scenario_step when_faults[] = {STEP(FAULTS, 15, "the faults came and went")};
 static const struct scenario_step then_calm[] = {TRAFFIC_OFF, RECOVERY};
 static const struct scenario_step then_with_calls[] = {RECOVERY};
 static const struct scenario_step finally_rest[] = {HEALTHY, QUIET, SETTLED};
 
 /* A file that has steps in place of a list of faults may leave those faults on. */
-static const struct scenario_step finally_repair[] = {
-    STEP(HEAL, "10s", "nothing is broken any more"), TRAFFIC_OFF, HEALTHY, QUIET, SETTLED};
+static const struct scenario_step finally_repair[] = {STEP(HEAL, 10, "nothing is broken any more"),
+                                                      TRAFFIC_OFF, HEALTHY, QUIET, SETTLED};
 
-static const struct scenario_step seed_given[] = {STEP(LOOK_ON, "1s", "the cluster has started")};
-static const struct scenario_step seed_when[] = {STEP(FAULTS, "1s", "the faults came and went")};
+static const struct scenario_step seed_given[] = {STEP(LOOK_ON, 1, "the cluster has started")};
+static const struct scenario_step seed_when[] = {STEP(FAULTS, 1, "the faults came and went")};
 static const struct scenario_step seed_then[] = {TRAFFIC_OFF};
 static const struct scenario_step seed_finally[] = {
-    STEP(LOOK_ON, "1s", "the bounds for a recovery have passed")};
+    STEP(LOOK_ON, 1, "the bounds for a recovery have passed")};
 
 static const struct scenario_step classroom_given[] = {HEALTHY};
 
 static const struct scenario_step exercise_given[] = {
     {.step = SCENARIO_LEAD,
      .target = SCENARIO_SERVERS_FIRST,
-     .within = EXERCISE_WITHIN,
+     .within = SCENARIO_TIME_S(EXERCISE_WITHIN_S),
      .text = SCENARIO_SERVERS_FIRST " is elected"}};
 
 /* It heals nothing: what the steps have left is the answer. */
 static const struct scenario_step exercise_finally[] = {
-    STEP(SETTLED, EXERCISE_WITHIN, "the servers run on")};
+    STEP(SETTLED, EXERCISE_WITHIN_S, "the servers run on")};
 
 static const struct promise safety_properties[] = {
     {.id = "ELECTION-SAFETY",
@@ -108,16 +113,24 @@ static void complete_name(struct scenario *s, const char *path)
     take_text(s->title, sizeof s->title, s->name);
 }
 
-/* Messages become slow enough to be seen, and each holds at most one entry. */
+/* Messages become slow enough to be seen. */
 static void slow_down(struct scenario *s)
 {
     s->exact = true;
     s->raft_trace = true;
+    if (!scenario_time_is_set(&s->raft_latency)) {
+        s->raft_latency = scenario_time_of(SLOW_LATENCY_US);
+    }
+    take_text(s->seed, sizeof s->seed, "1");
+}
+
+/* The picture of a lesson or of the classroom also shows each entry in a message of its own. */
+static void slow_down_for_picture(struct scenario *s)
+{
+    slow_down(s);
     if (s->raft_batch == 0) {
         s->raft_batch = 1;
     }
-    take_text(s->raft_latency, sizeof s->raft_latency, "10ms");
-    take_text(s->seed, sizeof s->seed, "1");
 }
 
 static void complete_head(struct scenario *s)
@@ -149,15 +162,29 @@ static void add_safety_properties(struct scenario *s)
     }
 }
 
-static void complete_steps(struct scenario_step *steps, uint32_t n)
+/* The limit of `entries` grows with their number, so that it never cuts a healthy cluster short. */
+static struct scenario_time default_limit(const struct scenario *s,
+                                          const struct scenario_step *step)
+{
+    const int64_t entry_us = ENTRY_LATENCIES * scenario_latency_us(s) + ENTRY_SYNCS_US;
+    const int64_t entries =
+        step->step == SCENARIO_ENTRIES ? min(step->count, (uint32_t)SCENARIO_STEPS_ENTRIES_MAX) : 0;
+    const int64_t seconds = EXERCISE_WITHIN_S + entries * entry_us / 1000000;
+    return scenario_time_of(seconds * 1000000);
+}
+
+static void complete_steps(const struct scenario *s, struct scenario_step *steps, uint32_t n)
 {
     for (uint32_t i = 0; i < n; i++) {
         struct scenario_step *step = &steps[i];
-        if (scenario_is_action(step) || scenario_is_caption(step) || step->at[0] != '\0') {
+        if (scenario_is_action(step) || scenario_is_caption(step) ||
+            scenario_time_is_set(&step->at)) {
             continue;
         }
 
-        take_text(step->within, sizeof step->within, EXERCISE_WITHIN);
+        if (!scenario_time_is_set(&step->within)) {
+            step->within = default_limit(s, step);
+        }
         take_text(step->text, sizeof step->text, scenario_steps_word(step));
     }
 }
@@ -194,7 +221,7 @@ static void complete_exercise(struct scenario *s)
 
     /* A file that measures something gets Raft at its own speed. */
     const bool measures = s->faults_count > 0 || s->writes + s->reads > 0;
-    if (scenario_is_timed(s) || (!measures && s->link_latency[0] == '\0')) {
+    if (scenario_is_timed(s) || (!measures && !scenario_time_is_set(&s->link_latency))) {
         slow_down(s);
     }
 
@@ -206,10 +233,10 @@ static void complete_exercise(struct scenario *s)
     }
     TAKE_IF_MISSING(s, finally, exercise_finally);
 
-    complete_steps(s->given, s->given_count);
-    complete_steps(s->when, s->when_count);
-    complete_steps(s->then, s->then_count);
-    complete_steps(s->finally, s->finally_count);
+    complete_steps(s, s->given, s->given_count);
+    complete_steps(s, s->when, s->when_count);
+    complete_steps(s, s->then, s->then_count);
+    complete_steps(s, s->finally, s->finally_count);
 }
 
 /* -- A file with a topology or a site. -- */
@@ -310,7 +337,7 @@ void scenario_frame_complete(struct scenario *s, const char *path)
 {
     complete_name(s, path);
     if (s->lesson > 0) {
-        slow_down(s);
+        slow_down_for_picture(s);
     }
 
     if (scenario_is_exercise(s)) {
@@ -337,12 +364,14 @@ struct scenario *scenario_frame_chaos(void)
 {
     struct scenario *s = new_scenario("chaos", "Random faults under traffic", "default");
     complete_scenario(s);
+    s->drawn = true;
     return s;
 }
 
 struct scenario *scenario_frame_seed(void)
 {
     struct scenario *s = new_scenario("seed", "Random faults on a random site", "");
+    s->drawn = true;
     s->exact = true;
     complete_head(s);
 
@@ -356,7 +385,7 @@ struct scenario *scenario_frame_seed(void)
 struct scenario *scenario_frame_classroom(void)
 {
     struct scenario *s = new_scenario("classroom", "A cluster in the classroom", "classroom");
-    slow_down(s);
+    slow_down_for_picture(s);
     complete_classroom(s);
     return s;
 }

@@ -1,9 +1,7 @@
 #include "cluster/chaos/scenario/scenario_needs.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
-#include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
@@ -235,8 +233,8 @@ bool scenario_needs_one_of_two(const struct topology *t)
 
 enum scenario_needs_links scenario_needs_links(const struct scenario *s, const struct topology *t)
 {
-    const int64_t trip_us = 2 * max(scenario_entries_us(s->link_latency), 0);
-    const int64_t jitter_us = 2 * max(scenario_entries_us(s->link_jitter), 0);
+    const int64_t trip_us = 2 * s->link_latency.us;
+    const int64_t jitter_us = 2 * s->link_jitter.us;
     if (nodes(t) == 1 || trip_us <= t->timers.raft_election.us) {
         return SCENARIO_NEEDS_LINKS_FAST;
     }

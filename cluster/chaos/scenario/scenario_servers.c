@@ -2,6 +2,7 @@
 
 #include "cluster/terminal/memory_text.h"
 #include "node/base/members.h"
+#include "node/base/minmax.h"
 #include "node/base/name.h"
 #include "node/config/topology_raft.h"
 #include "node/config/yaml_schema.h"
@@ -25,6 +26,50 @@ static const char *name_of(const struct scenario *s, uint32_t nth, char room[NAM
 
     snprintf(room, NAME_LEN, "S%u", nth + 1);
     return room;
+}
+
+/* The servers that were never members: those that a step `add` names, and that are none of the
+ * first ones. Each runs from the start, as a spare. */
+struct newcomers {
+    const char *names[MEMBERS_VOTERS_MAX + 1]; /* one more than may be, to tell that */
+    uint32_t n;
+};
+
+static bool is_new(const struct scenario *s, const struct newcomers *known, const char *name)
+{
+    for (uint32_t i = 0; i < min(count_servers(s), (uint32_t)NODES_MAX); i++) {
+        char room[NAME_LEN];
+        if (name_is_same_host(name, name_of(s, i, room))) {
+            return false;
+        }
+    }
+
+    for (uint32_t i = 0; i < known->n; i++) {
+        if (name_is_same_host(name, known->names[i])) {
+            return false;
+        }
+    }
+    return name_is_host(name) && !name_is_reserved(name) && !name_is_same_host(name, RECORDER);
+}
+
+static void add_newcomers(const struct scenario *s, const struct scenario_step *steps, uint32_t n,
+                          struct newcomers *all)
+{
+    for (uint32_t i = 0; i < n && all->n <= MEMBERS_VOTERS_MAX; i++) {
+        if (steps[i].step == SCENARIO_ADD && is_new(s, all, steps[i].target)) {
+            all->names[all->n++] = steps[i].target;
+        }
+    }
+}
+
+static struct newcomers find_newcomers(const struct scenario *s)
+{
+    struct newcomers all = {.n = 0};
+    add_newcomers(s, s->given, s->given_count, &all);
+    add_newcomers(s, s->when, s->when_count, &all);
+    add_newcomers(s, s->then, s->then_count, &all);
+    add_newcomers(s, s->finally, s->finally_count, &all);
+    return all;
 }
 
 /* -- The file. -- */
@@ -51,10 +96,16 @@ static void judge_name(struct yaml_file *f, const struct scenario *s, uint32_t n
 
 void scenario_servers_judge(struct yaml_file *f, const struct scenario *s)
 {
-    const uint32_t n = count_servers(s);
-    if (n > MEMBERS_VOTERS_MAX) {
+    const uint32_t first = count_servers(s);
+    const uint32_t n = first + find_newcomers(s).n;
+    if (first <= MEMBERS_VOTERS_MAX && n > MEMBERS_VOTERS_MAX) {
+        yaml_file_complain(
+            f, yaml_file_at(f, s->servers != 0 ? "servers" : "logs"), "take fewer, or add fewer",
+            "with those that the steps add, there are more than %d servers", MEMBERS_VOTERS_MAX);
+    } else if (first > MEMBERS_VOTERS_MAX) {
         yaml_file_complain(f, yaml_file_at(f, s->servers != 0 ? "servers" : "logs"), "take fewer",
-                           "there are %u servers, but at most %d can vote", n, MEMBERS_VOTERS_MAX);
+                           "there are %u servers, but at most %d can vote", first,
+                           MEMBERS_VOTERS_MAX);
     }
     for (uint32_t i = 0; i < s->logs_count && s->servers == 0; i++) {
         judge_name(f, s, i);
@@ -98,7 +149,7 @@ void scenario_servers_print(FILE *out, const struct scenario *s)
 static void write_raft(FILE *out, const struct scenario *s)
 {
     bool off = false;
-    uint32_t all = count_servers(s);
+    uint32_t all = count_servers(s) + find_newcomers(s).n;
     struct raw_raft raft = {.voters = NULL};
     if (s->raft != NULL) {
         raft = *s->raft;
@@ -123,6 +174,13 @@ void scenario_servers_write(FILE *out, const struct scenario *s)
         char room[NAME_LEN];
         fprintf(out, "  - {name: \"%s\", role: %s, host: %u, services: []}\n", name_of(s, i, room),
                 i == 0 ? "publisher" : "subscriber", i + 1);
+    }
+
+    const struct newcomers spares = find_newcomers(s);
+    for (uint32_t i = 0; i < spares.n; i++) {
+        fprintf(out,
+                "  - {name: \"%s\", role: subscriber, host: %u, services: [], member: false}\n",
+                spares.names[i], count_servers(s) + i + 1);
     }
 
     fprintf(out, "recorders:\n  - {name: " RECORDER ", host: %d}\n", RECORDER_HOST);

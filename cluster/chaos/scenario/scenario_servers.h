@@ -1,5 +1,6 @@
 /* scenario_servers: the cluster of an exercise, which the keys `servers`, `logs` and `raft` of its
- * file describe. It has these servers and a recorder, and nothing else (node/base/raft_only.h). */
+ * file describe. It has these servers, any new ones that a step `add` names, and a recorder, and
+ * nothing else (node/base/raft_only.h). */
 #ifndef CLUSTER_CHAOS_SCENARIO_SCENARIO_SERVERS_H
 #define CLUSTER_CHAOS_SCENARIO_SCENARIO_SERVERS_H
 

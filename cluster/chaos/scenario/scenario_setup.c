@@ -1,6 +1,5 @@
 #include "cluster/chaos/scenario/scenario_setup.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
 #include "cluster/chaos/scenario/scenario_servers.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
@@ -15,23 +14,9 @@
 
 /* -- The settings. -- */
 
-/* Whether `rehome chaos` wrote the list of faults. Its files have never had a key for that, so they
- * are known by the frame's name and by the form of their times. */
-static bool is_of_chaos(const struct scenario *s)
-{
-    for (uint32_t i = 0; i < s->faults_count; i++) {
-        char printed[FAULT_PARAMS_LEN];
-        scenario_entries_time(scenario_entries_us(s->faults[i].at), printed);
-        if (strcmp(s->faults[i].at, printed) != 0) {
-            return false;
-        }
-    }
-    return strcmp(s->name, "chaos") == 0;
-}
-
 static const char *why_unaudited(const struct scenario *s)
 {
-    if (s->raft_bug != SCENARIO_BUG_NONE) {
+    if (s->raft_bug != SIM_BUG_NONE) {
         return "raft_bug breaks Raft on purpose";
     }
     if (s->logs_count > 0) {
@@ -45,8 +30,7 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
     const bool holds_timers = raft_only(t) && s->lesson == 0 && !scenario_is_timed(s);
 
     /* A file that measures something needs all of its chance. */
-    const bool measures =
-        s->faults_count > 0 || s->writes + s->reads > 0 || s->link_jitter[0] != '\0';
+    const bool measures = s->faults_count > 0 || s->writes + s->reads > 0 || s->link_jitter.us > 0;
 
     /* Thousands of seeds are played, and nobody looks at their logs. */
     const bool traces_logs = s->raft_trace || !scenario_is_seed(s);
@@ -55,8 +39,9 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
                                    .is_watched = s->lesson > 0 || scenario_is_timed(s),
                                    .is_timed = raft_only(t) && scenario_is_timed(s),
                                    .holds_timers = holds_timers,
+                                   .takes_refusals = raft_only(t) && s->lesson == 0,
                                    .has_one_answer = holds_timers && !measures,
-                                   .is_random = scenario_is_drawn(s) || is_of_chaos(s),
+                                   .is_random = s->drawn,
                                    .traces_logs = traces_logs,
                                    .unaudited = why_unaudited(s),
                                    .lookups = scenario_lookups(s),
@@ -145,7 +130,7 @@ static int admit_health(const struct scenario *s, const struct topology *t)
         return outcome_error(OUTCOME_CONFIG, SCENARIO_NEEDS_LINKS_ADVICE,
                              "with link_latency %s the cluster can never become healthy: a round "
                              "trip takes longer than a leader waits for its followers",
-                             s->link_latency);
+                             s->link_latency.text);
     }
 
     PROC_SET_EACH (id, design_kind(t, PROC_PG)) {
@@ -199,6 +184,10 @@ int scenario_setup_admit(const struct scenario *s, const struct topology *t)
     }
 
     TRY(admit_steps(s->given, s->given_count, t));
+    if (scenario_setup_of(s, t).takes_refusals) {
+        return OUTCOME_DONE;
+    }
+
     TRY(admit_steps(s->when, s->when_count, t));
     TRY(admit_steps(s->then, s->then_count, t));
     return admit_steps(s->finally, s->finally_count, t);

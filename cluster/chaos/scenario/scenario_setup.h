@@ -16,6 +16,9 @@ struct scenario_setup {
     bool is_watched;   /* no step does, because the file sets its own pace */
     bool is_timed;     /* by a time for each step (scenario_timed.h) */
     bool holds_timers; /* a simulation holds the election timers, unless a step lets them run */
+    /* An order that Raft refuses or gives up is part of the answer, and the steps go on. No order
+     * is given twice. */
+    bool takes_refusals;
     /* The seed draws only the election timeouts. All seeds then have the same history, until a
      * timer expires. */
     bool has_one_answer;

@@ -111,9 +111,9 @@ static json_t *settings_json(const struct scenario *s)
                             s->read == SCENARIO_READ_LOCAL ? "local" : "linearizable", "exact",
                             s->exact, "lose_quorum", s->lose_quorum));
 
-    add_text(settings, "link_latency", s->link_latency);
-    add_text(settings, "link_jitter", s->link_jitter);
-    add_text(settings, "raft_latency", s->raft_latency);
+    add_text(settings, "link_latency", s->link_latency.text);
+    add_text(settings, "link_jitter", s->link_jitter.text);
+    add_text(settings, "raft_latency", s->raft_latency.text);
     if (s->raft_batch != 0) {
         json_object_set_new(settings, "raft_batch", json_integer(s->raft_batch));
     }
@@ -129,7 +129,7 @@ static json_t *steps_json(const struct scenario_step *steps, uint32_t n)
     for (uint32_t i = 0; i < n; i++) {
         const struct scenario_step *step = &steps[i];
         json_t *one = json_pack("{s:s, s:s, s:s}", "text", scenario_steps_text(step), "within",
-                                step->within, "step", scenario_steps_word(step));
+                                step->within.text, "step", scenario_steps_word(step));
         if (step->step == SCENARIO_ASK) {
             json_object_update_new(
                 one, json_pack("{s:s, s:s}", "choices", step->choices, "answer", step->answer));
@@ -229,8 +229,9 @@ static void show_steps(const char *phase, const struct scenario_step *steps, uin
             text = scenario_steps_line(&steps[i], line);
         }
 
-        if (steps[i].within[0] != '\0' && !(is_bare && steps[i].step == SCENARIO_LOOK_ON)) {
-            beside(column, "%s (within %s)", text, steps[i].within);
+        if (scenario_time_is_set(&steps[i].within) &&
+            !(is_bare && steps[i].step == SCENARIO_LOOK_ON)) {
+            beside(column, "%s (within %s)", text, steps[i].within.text);
         } else {
             beside(column, "%s", text);
         }
@@ -258,7 +259,7 @@ static void show_faults(const struct scenario *s)
 {
     for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
         beside(printf("%-8s ", e == s->faults ? "faults" : ""), "%s %s at %s for %s",
-               fault_word(e->fault), scenario_entries_whom(e), e->at, e->lasts);
+               fault_word(e->fault), scenario_entries_whom(e), e->at.text, e->lasts.text);
     }
 }
 

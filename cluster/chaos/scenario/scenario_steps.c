@@ -1,6 +1,5 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/terminal/synonym.h"
 #include "cluster/terminal/text.h"
@@ -30,10 +29,10 @@ const cyaml_strval_t scenario_steps_reads[2] = {{"local", SCENARIO_READ_LOCAL},
                                                 {"linearizable", SCENARIO_READ_LINEARIZABLE}};
 
 static const cyaml_schema_field_t step_fields[] = {
-    CYAML_FIELD_STRING("at", MAYBE, struct scenario_step, at, 1),
+    CYAML_FIELD_STRING("at", MAYBE, struct scenario_step, at.text, 1),
     CYAML_FIELD_ENUM("step", CYAML_FLAG_STRICT, struct scenario_step, step, step_words,
                      COUNT(step_words)),
-    CYAML_FIELD_STRING("within", MAYBE, struct scenario_step, within, 1),
+    CYAML_FIELD_STRING("within", MAYBE, struct scenario_step, within.text, 1),
     CYAML_FIELD_STRING("text", MAYBE, struct scenario_step, text, 1),
     CYAML_FIELD_UINT("count", MAYBE, struct scenario_step, count),
     CYAML_FIELD_STRING("target", MAYBE, struct scenario_step, target, 1),
@@ -50,7 +49,7 @@ static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_BOOL("one_way", MAYBE, struct scenario_step, one_way),
     CYAML_FIELD_BOOL("wipe", MAYBE, struct scenario_step, wipe),
     CYAML_FIELD_UINT("message", MAYBE, struct scenario_step, message),
-    CYAML_FIELD_STRING("by", MAYBE, struct scenario_step, by, 1),
+    CYAML_FIELD_STRING("by", MAYBE, struct scenario_step, by.text, 1),
     CYAML_FIELD_STRING("choices", MAYBE, struct scenario_step, choices, 1),
     CYAML_FIELD_STRING("answer", MAYBE, struct scenario_step, answer, 1),
     CYAML_FIELD_STRING("under", MAYBE, struct scenario_step, under, 1),
@@ -153,6 +152,14 @@ static void add_field(char *line, const char *key, const char *value)
     }
 }
 
+/* The line is part of an answer, so it must not depend on how the file spells a time. */
+static void add_time(char *line, const char *key, const struct scenario_time *time)
+{
+    if (scenario_time_is_set(time)) {
+        add_field(line, key, scenario_time_of(time->us).text);
+    }
+}
+
 const char *scenario_steps_line(const struct scenario_step *step, char ret[SCENARIO_STEPS_LINE_LEN])
 {
     const bool has_whom = step->target[0] != '\0' || step->sides[0] != '\0';
@@ -163,12 +170,14 @@ const char *scenario_steps_line(const struct scenario_step *step, char ret[SCENA
     add_field(ret, "how", step->how != FAULT_NONE ? fault_word(step->how) : "");
     add_field(ret, "one_way", step->one_way ? "true" : "");
     add_field(ret, "wipe", step->wipe ? "true" : "");
-    add_field(ret, "by", step->by);
-    add_field(ret, "within", step->step == SCENARIO_LOOK_ON ? step->within : "");
+    add_time(ret, "by", &step->by);
+    if (step->step == SCENARIO_LOOK_ON) {
+        add_time(ret, "within", &step->within);
+    }
     if (scenario_steps_has_count(step)) {
         text_add(ret, SCENARIO_STEPS_LINE_LEN, ", count: %u", step->count);
     }
-    add_field(ret, "at", step->at);
+    add_time(ret, "at", &step->at);
     return ret;
 }
 
@@ -189,8 +198,14 @@ bool scenario_steps_has_count(const struct scenario_step *step)
 
 bool scenario_steps_names_role(const struct scenario_step *step)
 {
-    return target_is_role(step->target) || strstr(step->sides, "leader") != NULL ||
-           strstr(step->sides, "follower") != NULL;
+    static const char *const roles[] = {"leader", "follower", TARGET_BACKUP "leader",
+                                        TARGET_BACKUP "follower"};
+    for (size_t i = 0; i < COUNT(roles); i++) {
+        if (cut_parts_has_word(step->sides, roles[i])) {
+            return true;
+        }
+    }
+    return target_is_role(step->target);
 }
 
 static uint32_t count_choices(const struct scenario_step *step)
@@ -241,14 +256,12 @@ static void judge_key(const struct place *p, const char *key, bool may, bool mus
     }
 }
 
-static void judge_duration(const struct place *p, const char *key, const char *text)
+static void judge_duration(const struct place *p, const char *key, const struct scenario_time *time)
 {
-    struct duration duration = {0};
-    const bool known = number_read_duration(text, &duration);
-    if (text[0] != '\0' && duration.us <= 0) {
+    if (scenario_time_is_set(time) && time->us <= 0) {
         yaml_file_complain(p->file, node_of(p, key), "for example 5s or 300ms; " NUMBER_TIME_UNITS,
-                           known ? "%s '%s' leaves no time" : "%s '%s' is not a duration", key,
-                           text);
+                           time->us == 0 ? "%s '%s' leaves no time" : "%s '%s' is not a duration",
+                           key, time->text);
     }
 }
 
@@ -274,8 +287,8 @@ static void judge_service(struct yaml_file *f, const char *list, uint32_t i, enu
 static void judge_break(const struct place *p)
 {
     const struct scenario_step *step = p->step;
-    if ((step->how == FAULT_DISK_SLOW) != (step->by[0] != '\0')) {
-        yaml_file_complain(p->file, node_of(p, step->by[0] != '\0' ? "by" : "how"),
+    if ((step->how == FAULT_DISK_SLOW) != (scenario_time_is_set(&step->by))) {
+        yaml_file_complain(p->file, node_of(p, scenario_time_is_set(&step->by) ? "by" : "how"),
                            "for example `how: disk_slow, by: 20ms`",
                            "in the step break, `how: disk_slow` and `by` go together");
     }
@@ -294,9 +307,9 @@ static void judge_fields(const struct place *p)
                   (rows[step->step].must & (int)fields[k].bit) != 0);
     }
 
-    judge_duration(p, "within", step->within);
-    if (step->step != SCENARIO_LOOK_ON || scenario_entries_us(step->by) != 0) {
-        judge_duration(p, "by", step->by);
+    judge_duration(p, "within", &step->within);
+    if (step->step != SCENARIO_LOOK_ON || step->by.us != 0) {
+        judge_duration(p, "by", &step->by);
     }
     judge_service(p->file, p->list, p->i, step->how, step->service);
 
@@ -306,6 +319,12 @@ static void judge_fields(const struct place *p)
     if (step->step == SCENARIO_FLAP && step->count == 0) {
         yaml_file_complain(p->file, node_of(p, "count"), NULL,
                            "the step %s needs a count of at least 1", word);
+    }
+    if (step->step == SCENARIO_ENTRIES && p->is_terse && !step->has_own_limit &&
+        step->count > SCENARIO_STEPS_ENTRIES_MAX) {
+        yaml_file_complain(p->file, node_of(p, "count"), "take fewer, or give the step a `within`",
+                           "without a time limit, the step %s writes at most %d", word,
+                           SCENARIO_STEPS_ENTRIES_MAX);
     }
     if (step->step == SCENARIO_WRITE && step->number[0] != '\0' && step->value[0] == '\0') {
         yaml_file_complain(p->file, node_of(p, "number"), "add `value: NUMBER`, or `value: off`",
@@ -393,7 +412,7 @@ static void judge_step(const struct place *p)
         judge_key(p, "within", true, waits);
         judge_key(p, "text", true, !scenario_is_action(step));
     }
-    if (step->at[0] != '\0') {
+    if (scenario_time_is_set(&step->at)) {
         yaml_file_complain(
             p->file, node_of(p, "at"), "leave it out",
             "only `actions` have a time, or else all steps under `when` of an exercise");
@@ -411,7 +430,7 @@ static void judge_step(const struct place *p)
 static void judge_action(const struct place *p)
 {
     const struct scenario_step *step = p->step;
-    const int64_t at_us = scenario_entries_us(step->at);
+    const int64_t at_us = step->at.us;
     const bool is_timed = strcmp(p->list, "when") == 0;
     const char *what = is_timed ? "a step with a time" : "an action";
     const char *remedy = is_timed ? "take `at` out of all steps" : "put it into `when`";
@@ -432,12 +451,12 @@ static void judge_action(const struct place *p)
                            what);
     }
 
-    if (step->at[0] != '\0' && (at_us < 0 || at_us > SCENARIO_STEPS_RUN_US)) {
+    if (scenario_time_is_set(&step->at) && (at_us < 0 || at_us > SCENARIO_STEPS_RUN_US)) {
         yaml_file_complain(p->file, node_of(p, "at"), "for example 2.5s",
-                           "at '%s' is not a time within the first hour", step->at);
-    } else if (p->i > 0 && at_us >= 0 && at_us < scenario_entries_us(step[-1].at)) {
+                           "at '%s' is not a time within the first hour", step->at.text);
+    } else if (p->i > 0 && at_us >= 0 && at_us < step[-1].at.us) {
         yaml_file_complain(p->file, node_of(p, "at"), "move the line up",
-                           "%s is earlier than the %s before it", step->at,
+                           "%s is earlier than the %s before it", step->at.text,
                            is_timed ? "step" : "action");
     }
 }
@@ -449,7 +468,8 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
         return; /* the list comes from the frame */
     }
 
-    const bool is_timed = is_terse && strcmp(list, "when") == 0 && n > 0 && steps[0].at[0] != '\0';
+    const bool is_timed =
+        is_terse && strcmp(list, "when") == 0 && n > 0 && scenario_time_is_set(&steps[0].at);
     const bool actions = is_timed || strcmp(list, "actions") == 0;
     for (uint32_t i = 0; i < n; i++) {
         const struct scenario_step *step = &steps[i];

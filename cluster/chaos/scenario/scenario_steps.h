@@ -6,8 +6,9 @@
 #include "cluster/chaos/scenario/scenario.h"
 #include "node/config/yaml_schema.h"
 
-#define SCENARIO_STEPS_RUN_US   INT64_C(3600000000) /* the latest time of an action */
-#define SCENARIO_STEPS_LINE_LEN (2 * SCENARIO_TEXT_LEN)
+#define SCENARIO_STEPS_RUN_US      INT64_C(3600000000) /* the latest time of an action */
+#define SCENARIO_STEPS_ENTRIES_MAX 20000 /* of a step `entries` that has no time limit */
+#define SCENARIO_STEPS_LINE_LEN    (2 * SCENARIO_TEXT_LEN)
 
 extern const cyaml_schema_value_t scenario_steps_schema;
 /* The words for the kinds of read. */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 const struct trial_settings trial_plain_settings = {
-    .seed = 1, .servers = 3, .voters = 3, .latency_ms = 10, .batch = 1};
+    .seed = 1, .servers = 3, .voters = 3, .latency_ms = 10, .batch = 32};
 
 /* -- A step. -- */
 
@@ -27,28 +27,26 @@ static char *put_servers(char *at, uint64_t servers)
     return at;
 }
 
-static void put_time(char ret[FAULT_PARAMS_LEN], int64_t us)
-{
-    if (us % 1000 == 0) {
-        snprintf(ret, FAULT_PARAMS_LEN, "%ums", (unsigned)(us / 1000));
-    } else {
-        snprintf(ret, FAULT_PARAMS_LEN, "%u.%ums", (unsigned)(us / 1000),
-                 (unsigned)(us % 1000 / 100));
-    }
-}
-
 void trial_step_expand(const struct trial_step *step, struct scenario_step *ret)
 {
-    *ret = (struct scenario_step){
-        .step = step->step, .how = step->how, .one_way = step->one_way, .wipe = step->wipe};
-    put_time(ret->at, step->at_us);
-    put_servers(ret->target, step->target);
+    *ret = (struct scenario_step){.step = step->step,
+                                  .at = scenario_time_of(step->at_us),
+                                  .how = step->how,
+                                  .one_way = step->one_way,
+                                  .wipe = step->wipe};
 
-    if (step->from != 0) {
+    if (step->target != 0) {
+        ret->whom.kind = SCENARIO_WHOM_TARGET;
+        ret->whom.target.proc = proc_set_first(step->target);
+        put_servers(ret->target, step->target);
+    } else if (step->from != 0) {
+        ret->whom.kind = SCENARIO_WHOM_SIDES;
+        ret->whom.sides = (struct cut_parts){.from.procs = step->from, .to.procs = step->to};
         put_servers(stpcpy(put_servers(ret->sides, step->from), " / "), step->to);
     }
+
     if (step->by_us != 0) {
-        put_time(ret->by, step->by_us);
+        ret->by = scenario_time_of(step->by_us);
     }
     if (step->number != 0) {
         snprintf(ret->number, sizeof ret->number, "%u", step->number);

@@ -44,7 +44,7 @@ struct trial {
 /* What an exercise of three servers has if its file says nothing. */
 extern const struct trial_settings trial_plain_settings;
 
-/* The step as a file would have it. */
+/* The step as the runner plays it, with the words that a file would have. */
 void trial_step_expand(const struct trial_step *step, struct scenario_step *ret);
 /* The exercise with these settings, and a first step that stands for all. Free it with
  * scenario_file_free. */

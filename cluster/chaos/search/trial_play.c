@@ -17,12 +17,10 @@ struct player {
     struct trial *trial;
     struct trial_draw draw;
     uint32_t played, steps_n;
+    struct scenario_step step; /* the current one */
 };
 
-/* A fault refers to the words of its step until it is healed. */
-static struct scenario_step expanded[TRIAL_STEPS_MAX];
-
-static const struct scenario_step *next_step(void *context, struct scenario_step_state *st)
+static struct scenario_step *next_step(void *context, struct scenario_step_state *st)
 {
     struct player *p = context;
     struct trial *t = p->trial;
@@ -34,8 +32,8 @@ static const struct scenario_step *next_step(void *context, struct scenario_step
         t->steps[t->steps_n] = trial_draw_step(&p->draw, st, p->steps_n - p->played);
         t->steps_n++;
     }
-    trial_step_expand(&t->steps[p->played], &expanded[p->played]);
-    return &expanded[p->played++];
+    trial_step_expand(&t->steps[p->played++], &p->step);
+    return &p->step;
 }
 
 static void on_limit(int)

@@ -1,6 +1,6 @@
 #include "cluster/lab/breaking/cut_parts.h"
 
-#include "cluster/lab/breaking/target.h"
+#include "node/base/proc_set.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -61,22 +61,64 @@ static uint64_t rest_of(const char *word, const struct topology *t)
     return strcmp(word, CUT_PARTS_NODES) == 0 ? nodes : 0;
 }
 
-static int read_part(const char *at, const char *end, const struct topology *t,
-                     const struct cluster_status *cluster_status, uint64_t *ret, uint64_t *ret_rest)
+/* Returns false at an unknown word, and leaves that in `word`. */
+static bool read_part(const char *at, const char *end, const struct topology *t,
+                      char word[WORD_LEN], struct cut_parts_side *ret)
+{
+    *ret = (struct cut_parts_side){0};
+    while (next_word(&at, end, word)) {
+        const struct target target = target_read(word, t);
+        if (rest_of(word, t) != 0) {
+            ret->rest |= rest_of(word, t);
+        } else if (proc_id_some(target.proc)) {
+            *(target.backup ? &ret->backups : &ret->procs) |= proc_set_of(target.proc);
+        } else if (target.role != TARGET_ROLE_NONE) {
+            *(target.backup ? &ret->role_backups : &ret->roles) |= 1u << target.role;
+        } else {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool read_parts(const char *text, const struct topology *t, char word[WORD_LEN],
+                       struct cut_parts *ret)
+{
+    const char *slash = slash_of(text);
+    return slash != NULL && read_part(text, slash, t, word, &ret->from) &&
+           read_part(slash + 1, slash + strlen(slash), t, word, &ret->to);
+}
+
+bool cut_parts_read(const char *text, const struct topology *t, struct cut_parts *ret)
 {
     char word[WORD_LEN];
-    *ret = 0;
-    *ret_rest = 0;
-    while (next_word(&at, end, word)) {
-        struct proc_id id = {0};
-        if (rest_of(word, t) != 0) {
-            *ret_rest |= rest_of(word, t);
-            continue;
-        }
+    return read_parts(text, t, word, ret);
+}
 
-        TRY(target_find(word, t, cluster_status, &id));
-        if (proc_id_some(id)) {
-            *ret |= UINT64_C(1) << id.v;
+static int add_target(struct target target, const struct topology *t,
+                      const struct cluster_status *s, uint64_t *set)
+{
+    struct proc_id id = {0};
+    TRY(target_resolve(target, t, s, &id));
+    *set |= proc_set_of(id);
+    return OUTCOME_DONE;
+}
+
+/* The processes of a part, without its `rest`. */
+static int resolve_part(const struct cut_parts_side *part, const struct topology *t,
+                        const struct cluster_status *s, uint64_t *ret)
+{
+    *ret = part->procs;
+    PROC_SET_EACH (id, part->backups) {
+        TRY(add_target((struct target){.proc = id, .backup = true}, t, s, ret));
+    }
+
+    for (enum target_role role = TARGET_ROLE_NONE + 1; role < TARGET_ROLES; role++) {
+        if ((part->roles >> role & 1) != 0) {
+            TRY(add_target((struct target){.role = role}, t, s, ret));
+        }
+        if ((part->role_backups >> role & 1) != 0) {
+            TRY(add_target((struct target){.role = role, .backup = true}, t, s, ret));
         }
     }
     return OUTCOME_DONE;
@@ -118,6 +160,13 @@ static bool has_word(const char *at, const char *end, const char *wanted)
     return false;
 }
 
+bool cut_parts_has_word(const char *text, const char *word)
+{
+    const char *slash = slash_of(text);
+    return slash != NULL &&
+           (has_word(text, slash, word) || has_word(slash + 1, slash + strlen(slash), word));
+}
+
 bool cut_parts_check(const char *text, const struct topology *t, struct cut_parts_wrong *ret)
 {
     char word[WORD_LEN];
@@ -155,23 +204,18 @@ int cut_parts_known(const char *text, const struct topology *t)
     return outcome_error(OUTCOME_USAGE, example, "%s", w.why);
 }
 
-int cut_parts_find(const char *text, const struct topology *t, const struct cluster_status *s,
-                   uint64_t *ret_from, uint64_t *ret_to)
+int cut_parts_resolve(const struct cut_parts *parts, const char *text, const struct topology *t,
+                      const struct cluster_status *s, uint64_t *ret_from, uint64_t *ret_to)
 {
-    const char *slash = slash_of(text);
-    if (slash == NULL) {
-        return no_parts(text);
-    }
-
-    uint64_t from, to, from_rest, to_rest;
-    TRY(read_part(text, slash, t, s, &from, &from_rest));
-    TRY(read_part(slash + 1, slash + strlen(slash), t, s, &to, &to_rest));
-    if ((from & to) != 0 || (from_rest & to_rest) != 0) {
+    uint64_t from = 0, to = 0;
+    TRY(resolve_part(&parts->from, t, s, &from));
+    TRY(resolve_part(&parts->to, t, s, &to));
+    if ((from & to) != 0 || (parts->from.rest & parts->to.rest) != 0) {
         return outcome_error(OUTCOME_USAGE, NULL, SHARED_PART, text);
     }
 
-    from |= from_rest & ~to;
-    to |= to_rest & ~from;
+    from |= parts->from.rest & ~to;
+    to |= parts->to.rest & ~from;
     if (from == 0 || to == 0) {
         return no_parts(text);
     }
@@ -179,6 +223,20 @@ int cut_parts_find(const char *text, const struct topology *t, const struct clus
     *ret_from = from;
     *ret_to = to;
     return OUTCOME_DONE;
+}
+
+int cut_parts_find(const char *text, const struct topology *t, const struct cluster_status *s,
+                   uint64_t *ret_from, uint64_t *ret_to)
+{
+    char word[WORD_LEN];
+    struct cut_parts parts;
+    if (slash_of(text) == NULL) {
+        return no_parts(text);
+    }
+    if (!read_parts(text, t, word, &parts)) {
+        return target_known(word, t);
+    }
+    return cut_parts_resolve(&parts, text, t, s, ret_from, ret_to);
 }
 
 int cut_parts_separate(const struct cut *cut, const char *words, const struct topology *t)

@@ -8,10 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define ROLE(name, word, meaning) ROLE_##name,
-enum role { TARGET_ROLE_MAP(ROLE) ROLES };
-#undef ROLE
-#define ROLE(name, word, meaning) word,
+#define ROLE(name, word, meaning) [TARGET_ROLE_##name] = word,
 static const char *const roles[] = {TARGET_ROLE_MAP(ROLE)};
 #undef ROLE
 
@@ -39,14 +36,32 @@ const char *target_in_full(const char *word, const struct topology *t)
     return found == 1 ? full : word;
 }
 
-bool target_is_role(const char *word)
+static enum target_role role_named(const char *word)
 {
-    for (size_t i = 0; i < ROLES; i++) {
-        if (strcmp(word, roles[i]) == 0) {
-            return true;
+    for (enum target_role role = TARGET_ROLE_NONE + 1; role < TARGET_ROLES; role++) {
+        if (strcmp(word, roles[role]) == 0) {
+            return role;
         }
     }
-    return asks_backup(word);
+    return TARGET_ROLE_NONE;
+}
+
+bool target_is_role(const char *word)
+{
+    return role_named(word) != TARGET_ROLE_NONE || asks_backup(word);
+}
+
+struct target target_read(const char *word, const struct topology *t)
+{
+    const bool backup = asks_backup(word);
+    const char *name = backup ? word + strlen(TARGET_BACKUP) : word;
+    const struct proc_id proc = topology_proc_named(t, target_in_full(name, t));
+    if (proc_id_some(proc)) {
+        return (struct target){.proc = proc, .backup = backup};
+    }
+
+    const enum target_role role = role_named(name);
+    return (struct target){.role = role, .backup = backup && role != TARGET_ROLE_NONE};
 }
 
 int target_process(const char *word, const struct topology *t, struct proc_id *ret)
@@ -67,13 +82,13 @@ struct nearest target_nearest(const char *word, const struct topology *t)
     for (uint32_t i = 0; i < t->procs_n; i++) {
         nearest_offer(&near, t->procs[i].name);
     }
-    for (size_t i = 0; i < ROLES; i++) {
-        nearest_offer(&near, roles[i]);
+    for (enum target_role role = TARGET_ROLE_NONE + 1; role < TARGET_ROLES; role++) {
+        nearest_offer(&near, roles[role]);
     }
 
     /* These words are near that role in meaning, but not in spelling. */
     if (near.distance != 0 && (strcmp(name, "random") == 0 || strcmp(name, "any") == 0)) {
-        near.best = roles[ROLE_SUBSCRIBER];
+        near.best = roles[TARGET_ROLE_SUBSCRIBER];
     }
     return near;
 }
@@ -125,37 +140,38 @@ static bool serves_most(const struct topology *t, const struct cluster_status *s
     return phones > 0;
 }
 
-static bool plays(enum role role, const struct topology *t, const struct cluster_status *s,
+static bool plays(enum target_role role, const struct topology *t, const struct cluster_status *s,
                   uint32_t i)
 {
     const struct topology_proc *p = &t->procs[i];
     bool up = s->procs[i].state == CLUSTER_STATUS_UP;
     switch (role) {
-    case ROLE_LEADER:
+    case TARGET_ROLE_LEADER:
         return s->leader.v == i + 1;
-    case ROLE_FOLLOWER:
+    case TARGET_ROLE_FOLLOWER:
         return up && is_member(s, i) && s->procs[i].node.raft == RAFT_STATE_FOLLOWER;
-    case ROLE_PUBLISHER:
+    case TARGET_ROLE_PUBLISHER:
         return p->kind == PROC_NODE && p->publisher;
-    case ROLE_ACTIVE:
+    case TARGET_ROLE_ACTIVE:
         return up && p->kind == PROC_PG && s->procs[i].pg.active;
-    case ROLE_STANDBY:
+    case TARGET_ROLE_STANDBY:
         return up && p->kind == PROC_PG && !s->procs[i].pg.active;
-    case ROLE_SUBSCRIBER:
+    case TARGET_ROLE_SUBSCRIBER:
         return up && is_member(s, i) && !p->publisher;
-    case ROLE_CTIMANAGER:
+    case TARGET_ROLE_CTIMANAGER:
         return up && p->kind == PROC_NODE && s->procs[i].node.ctimanager &&
                serves_pg(t, s, i, true);
-    case ROLE_CALLMANAGER:
+    case TARGET_ROLE_CALLMANAGER:
         return up && p->kind == PROC_NODE && serves_most(t, s, i, false);
-    case ROLE_APART:
+    case TARGET_ROLE_APART:
         return up && p->kind == PROC_NODE && !serves_pg(t, s, i, false) &&
                serves_most(t, s, i, true);
-    case ROLE_CONTROLLER_A:
+    case TARGET_ROLE_CONTROLLER_A:
         return p->kind == PROC_ICM && p->side == SIDE_A;
-    case ROLE_CONTROLLER_B:
+    case TARGET_ROLE_CONTROLLER_B:
         return p->kind == PROC_ICM && p->side == SIDE_B;
-    case ROLES:
+    case TARGET_ROLE_NONE:
+    case TARGET_ROLES:
         break;
     }
     UNREACHABLE("all roles are above");
@@ -182,49 +198,50 @@ static struct proc_id backup_of(const struct topology *t, const struct cluster_s
     return backup;
 }
 
-static int find_backup(const char *whose, const struct topology *t, const struct cluster_status *s,
-                       struct proc_id *ret)
+static int find_role(enum target_role role, const struct topology *t,
+                     const struct cluster_status *s, struct proc_id *ret)
 {
-    struct proc_id node = {0};
-    TRY(target_find(whose, t, s, &node));
+    uint32_t n = 0;
+    struct proc_id fit[PROCS_MAX];
+    for (uint32_t i = 0; i < t->procs_n; i++) {
+        if (plays(role, t, s, i)) {
+            fit[n++].v = (uint16_t)(i + 1);
+        }
+    }
 
-    *ret = backup_of(t, s, node);
+    if (n == 0) {
+        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no process is %s at the moment",
+                             roles[role]);
+    }
+
+    /* For "any:", draw by the cluster's time and seed, which a simulation repeats. */
+    struct rand_state rand = {(uint64_t)s->at_us + t->traffic.seed};
+    *ret = fit[role == TARGET_ROLE_SUBSCRIBER ? rand_below(&rand, n) : 0];
+    return OUTCOME_DONE;
+}
+
+int target_resolve(struct target target, const struct topology *t, const struct cluster_status *s,
+                   struct proc_id *ret)
+{
+    *ret = target.proc;
+    if (target.role != TARGET_ROLE_NONE) {
+        TRY(find_role(target.role, t, s, ret));
+    }
+    if (!target.backup) {
+        return OUTCOME_DONE;
+    }
+
+    const struct proc_id home = *ret;
+    *ret = backup_of(t, s, home);
     return proc_id_some(*ret) ? OUTCOME_DONE
                               : outcome_error(OUTCOME_UNREACHABLE, "rehome status",
                                               "no phone that is at home on %s has a backup there",
-                                              topology_name(t, node));
+                                              topology_name(t, home));
 }
 
 int target_find(const char *word, const struct topology *t, const struct cluster_status *s,
                 struct proc_id *ret)
 {
     TRY(target_known(word, t));
-    if (asks_backup(word)) {
-        return find_backup(word + strlen(TARGET_BACKUP), t, s, ret);
-    }
-
-    *ret = topology_proc_named(t, target_in_full(word, t));
-    if (proc_id_some(*ret)) {
-        return OUTCOME_DONE;
-    }
-
-    uint32_t n = 0;
-    struct proc_id fit[PROCS_MAX];
-    for (uint32_t r = 0; r < ROLES; r++) {
-        for (uint32_t i = 0; strcmp(roles[r], word) == 0 && i < t->procs_n; i++) {
-            if (plays((enum role)r, t, s, i)) {
-                fit[n++].v = (uint16_t)(i + 1);
-            }
-        }
-    }
-
-    if (n == 0) {
-        return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "no process is %s at the moment",
-                             word);
-    }
-
-    /* For "any:", draw by the cluster's time and seed, which a simulation repeats. */
-    struct rand_state rand = {(uint64_t)s->at_us + t->traffic.seed};
-    *ret = fit[strncmp(word, "any:", 4) == 0 ? rand_below(&rand, n) : 0];
-    return OUTCOME_DONE;
+    return target_resolve(target_read(word, t), t, s, ret);
 }

@@ -23,11 +23,27 @@
  * would move. */
 #define TARGET_BACKUP "backup:"
 
+#define TARGET_ENUM(name, ...) TARGET_ROLE_##name,
+enum target_role { TARGET_ROLE_NONE, TARGET_ROLE_MAP(TARGET_ENUM) TARGET_ROLES };
+#undef TARGET_ENUM
+
+/* A role or a process. All zero: a word that is neither. */
+struct target {
+    enum target_role role;
+    struct proc_id proc;
+    bool backup; /* it means the backup of that one */
+};
+
 /* The full host name that `word` is the first part of, if just one process has such a name; else
  * `word` itself. The functions below take a name in either form. */
 const char *target_in_full(const char *word, const struct topology *t);
 /* Whether the word is a role, and not a name. */
 bool target_is_role(const char *word);
+/* What a word means on this topology. That needs no running cluster. */
+struct target target_read(const char *word, const struct topology *t);
+/* The process that a known target is now. OUTCOME_UNREACHABLE, printed, if there is none. */
+MUST_CHECK int target_resolve(struct target target, const struct topology *t,
+                              const struct cluster_status *s, struct proc_id *ret);
 /* A process by name or role.
  * OUTCOME_USAGE with the nearest name; OUTCOME_UNREACHABLE if no process has that role now. */
 MUST_CHECK int target_find(const char *word, const struct topology *t,

@@ -1,8 +1,8 @@
 #include "cluster/study/classroom/classroom.h"
 
 #include "cluster/chaos/runner/scenario_phases.h"
+#include "cluster/chaos/runner/scenario_record.h"
 #include "cluster/chaos/runner/scenario_sim.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/store/save.h"
@@ -109,7 +109,7 @@ static int write_events(struct session *s, int64_t after_us)
 /* The page reads the lesson from the file, as it does for a recorded run. */
 static void write_lesson(struct session *s)
 {
-    json_t *steps = scenario_phases_json(scenario_sim_phases(s->sim), NULL);
+    json_t *steps = scenario_record_json(scenario_sim_phases(s->sim), NULL);
     err_ignore(runfile_rehearsal_keep(s->file, &(struct runfile_scenario){.steps = steps}),
                "the page then shows no lesson, and the next write reports the error");
     json_decref(steps);
@@ -169,7 +169,7 @@ static int wind_to(struct classroom *c, uint32_t kept, int64_t after_us)
     }
 
     scenario->actions[kept] = (struct scenario_step){.step = SCENARIO_END};
-    scenario_entries_exact_time(after_us + 1, scenario->actions[kept].at);
+    scenario->actions[kept].at = scenario_time_exact(after_us + 1);
     scenario->actions_count = kept + 1;
     return replay(s, 0);
 }
@@ -314,7 +314,7 @@ static int save(struct classroom *c, json_t **ret)
 
     struct scenario_step *end = &scenario->actions[scenario->actions_count++];
     *end = (struct scenario_step){.step = SCENARIO_END};
-    scenario_entries_exact_time(min(c->simulator.now_us, LAST_US) + 1, end->at);
+    end->at = scenario_time_exact(min(c->simulator.now_us, LAST_US) + 1);
     const int code = judge(c, folder, ret);
 
     scenario->actions_count--;

@@ -1,6 +1,5 @@
 #include "cluster/study/classroom/classroom_script.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
@@ -82,10 +81,8 @@ static int refuse(const char *complaints)
 /* JSON is YAML, so the step is read and validated as part of a small scenario file. */
 int classroom_script_read(const json_t *step, int64_t at_us, struct scenario_step *ret)
 {
-    char at[FAULT_PARAMS_LEN];
-    scenario_entries_exact_time(at_us, at);
     json_t *action = json_deep_copy(step);
-    json_object_set_new(action, "at", json_string(at));
+    json_object_set_new(action, "at", json_string(scenario_time_exact(at_us).text));
 
     json_t *file = json_pack("{s:s, s:s, s:s, s:[o]}", "name", BY_HAND, "title", BY_HAND,
                              "topology", "classroom", "actions", action);
@@ -116,7 +113,7 @@ int classroom_script_read(const json_t *step, int64_t at_us, struct scenario_ste
 uint32_t classroom_script_count(const struct classroom_script *s, int64_t until_us)
 {
     uint32_t n = s->scenario.actions_count;
-    while (n > 0 && scenario_entries_us(s->scenario.actions[n - 1].at) > until_us) {
+    while (n > 0 && s->scenario.actions[n - 1].at.us > until_us) {
         n--;
     }
     return n;

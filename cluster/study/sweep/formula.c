@@ -1,7 +1,6 @@
 #include "cluster/study/sweep/formula.h"
 
 #include "cluster/chaos/runner/link_delay.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/members.h"
 #include "node/base/minmax.h"
 
@@ -66,7 +65,7 @@ struct delays {
 static struct delays delays_of(const struct scenario *s)
 {
     struct delays d = {.link_us = link_delay_mean_us(s),
-                       .even = s->faults_count <= 1 && scenario_entries_us(s->raft_latency) <= 0};
+                       .even = s->faults_count <= 1 && s->raft_latency.us <= 0};
 
     for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
         const struct fault_params *p = &e->params;
@@ -115,7 +114,7 @@ struct formula formula_predict(enum experiment_formula which, const struct scena
         return predict_read(s, t);
     }
 
-    const int64_t delay_us = link_delay_mean_us(s) + max(scenario_entries_us(s->raft_latency), 0);
+    const int64_t delay_us = link_delay_mean_us(s) + s->raft_latency.us;
     struct formula f = {.mean = MEASURE_NONE};
 
     if (which == EXPERIMENT_ROUND_TRIP) {

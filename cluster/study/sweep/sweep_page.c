@@ -308,7 +308,7 @@ static void put_faults(FILE *out, const struct scenario *s)
     fputs("<ul>", out);
     for (const struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
         char amounts[FAULT_PARAMS_TEXT_LEN];
-        PUT(out, "fault", e->at, e->lasts, fault_word(e->fault),
+        PUT(out, "fault", e->at.text, e->lasts.text, fault_word(e->fault),
             fault_params_text(&e->params, amounts), scenario_entries_whom(e));
     }
     fputs("</ul>", out);

@@ -353,7 +353,7 @@ int sweep_trials_check(const struct sweep *s)
                                                                : "leave --backend out",
                                  "%s cannot be played on the backend %s", one->name, backend->word);
         }
-        if (one->raft_latency[0] != '\0') {
+        if (scenario_time_is_set(&one->raft_latency)) {
             return outcome_error(OUTCOME_USAGE, "use link_latency in its place",
                                  "real processes ignore raft_latency, so they cannot be compared");
         }

@@ -1,6 +1,5 @@
 #include "cluster/study/sweep/variant.h"
 
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_setup.h"
@@ -104,8 +103,8 @@ static void make_way(const json_t *settings, json_t *tree)
         json_object_del(tree, "site");
     }
 
-    const bool delays = scenario_entries_us(json_text_at(settings, "link_latency")) > 0 ||
-                        scenario_entries_us(json_text_at(settings, "link_jitter")) > 0;
+    const bool delays = scenario_time_read(json_text_at(settings, "link_latency")) > 0 ||
+                        scenario_time_read(json_text_at(settings, "link_jitter")) > 0;
     const json_t *backends = json_object_get(tree, "backends");
     for (size_t i = 0; i < json_array_size(backends) && delays; i++) {
         if (strcmp(json_string_value(json_array_get(backends, i)), "local") == 0) {
@@ -275,9 +274,9 @@ static json_t *conditions_of(const struct scenario *s, const struct topology *t,
     json_object_set_new(o, "nodes", json_sprintf("%u", members_count(design_kind(t, PROC_NODE))));
     add_main_settings(o, in_force);
 
-    const char *const delays[][2] = {{"link_latency", s->link_latency},
-                                     {"link_jitter", s->link_jitter},
-                                     {"raft_latency", s->raft_latency}};
+    const char *const delays[][2] = {{"link_latency", s->link_latency.text},
+                                     {"link_jitter", s->link_jitter.text},
+                                     {"raft_latency", s->raft_latency.text}};
     for (size_t i = 0; i < sizeof delays / sizeof delays[0]; i++) {
         if (delays[i][1][0] != '\0') {
             json_object_set_new(o, delays[i][0], json_text_of(delays[i][1]));

@@ -2,5 +2,6 @@
 servers: 3
 raft:
   pre_vote: true
+raft_batch: 1
 when:
   - {at: 10ms, step: break, target: S2, how: crash}

@@ -6,6 +6,7 @@ raft:
 raft_latency: 5ms
 link_jitter: 8ms
 seed: 89
+raft_batch: 1
 when:
   - {at: 30ms, step: time_out, target: S1}
   - {at: 80ms, step: remove, target: S2}

@@ -1,7 +1,6 @@
 #include "tests/unit/cluster/chaos/random/drawn_run.h"
 
 #include "cluster/chaos/random/chaos_draw.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -35,11 +34,11 @@ struct scenario *drawn_run_long(uint64_t seed, enum flavour flavour, uint32_t ki
     snprintf(s->site.phone_calls_per_second, NAME_LEN, CALLS);
     add_flavour(seed, flavour, s);
 
-    const int64_t times = FAULTS_US / scenario_entries_us(s->when[0].within);
-    scenario_entries_time(FAULTS_US, s->when[0].within);
+    const int64_t times = FAULTS_US / s->when[0].within.us;
+    s->when[0].within = scenario_time_hundredths(FAULTS_US);
     for (struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
-        scenario_entries_exact_time(scenario_entries_us(e->at) * times, e->at);
-        scenario_entries_exact_time(scenario_entries_us(e->lasts) * times, e->lasts);
+        e->at = scenario_time_exact(e->at.us * times);
+        e->lasts = scenario_time_exact(e->lasts.us * times);
     }
     return s;
 }

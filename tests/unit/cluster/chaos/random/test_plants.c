@@ -3,7 +3,6 @@
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/random/chaos_hard.h"
 #include "cluster/chaos/runner/scenario_sim.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/sim/sim_topology.h"
 #include "node/base/minmax.h"
@@ -65,9 +64,9 @@ static bool adapt(struct scenario *s, int64_t least_us)
 
     for (uint32_t i = 0; i < s->faults_count; i++) {
         struct scenario_entry *e = &s->faults[i];
-        const int64_t left_us = scenario_entries_us(s->when[0].within) - scenario_entries_us(e->at);
-        const int64_t lasts_us = max(scenario_entries_us(e->lasts), least_us);
-        scenario_entries_exact_time(min(lasts_us, left_us), e->lasts);
+        const int64_t left_us = s->when[0].within.us - e->at.us;
+        const int64_t lasts_us = max(e->lasts.us, least_us);
+        e->lasts = scenario_time_exact(min(lasts_us, left_us));
     }
     return true;
 }

@@ -1,7 +1,6 @@
 /* Checks the scenarios that `rehome sim` draws from seeds. */
 #include "cluster/chaos/random/chaos_draw.h"
 #include "cluster/chaos/runner/scenario_sim.h"
-#include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/terminal/memory_text.h"
 
@@ -91,18 +90,15 @@ static void note_fault(const struct scenario *s, uint32_t i, struct seen *seen)
     seen->group += strchr(e->sides, ',') != NULL;
     seen->partial_cut += strcmp(e->sides, "leader / follower") == 0;
     seen->all_links += e->fault == FAULT_SLOW && e->target[0] != '\0';
-    seen->lasting +=
-        strcmp(s->site.profile, "lab") == 0 && scenario_entries_us(e->lasts) > 20000000;
+    seen->lasting += strcmp(s->site.profile, "lab") == 0 && e->lasts.us > 20000000;
 
     uint32_t active = 0;
     for (const struct scenario_entry *before = s->faults; before < e; before++) {
-        active += scenario_entries_us(before->at) + scenario_entries_us(before->lasts) >
-                  scenario_entries_us(e->at);
+        active += before->at.us + before->lasts.us > e->at.us;
     }
     seen->three_at_once += active >= 2;
 
-    assert_true(scenario_entries_us(e->at) + scenario_entries_us(e->lasts) <=
-                scenario_entries_us(s->when[0].within));
+    assert_true(e->at.us + e->lasts.us <= s->when[0].within.us);
 }
 
 TEST(test_sim_seeds__seeds_draw_valid_files_with_all_sorts_of_sites_and_faults)
@@ -140,9 +136,9 @@ TEST(test_sim_seeds__every_kind_of_fault_happens)
         s->faults_count = 1;
         s->site.phones = 10;
         s->site.agents = 4;
-        scenario_entries_time(0, s->faults[0].at);
-        scenario_entries_time(0, s->when[0].within);
-        scenario_entries_time(0, s->finally[0].within);
+        s->faults[0].at = scenario_time_hundredths(0);
+        s->when[0].within = scenario_time_hundredths(0);
+        s->finally[0].within = scenario_time_hundredths(0);
 
         play(s);
         scenario_file_free(&s);

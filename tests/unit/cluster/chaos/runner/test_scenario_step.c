@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/scenario_step.h"
 
 #include "cluster/chaos/runner/scenario_break.h"
+#include "cluster/chaos/scenario/scenario_compile.h"
 #include "cluster/sim/sim_topology.h"
 #include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
@@ -51,6 +52,7 @@ static int run_step(struct fake f, struct cluster *cluster, struct cluster_statu
                                           .interrupted = interrupted,
                                           .survey = survey};
     struct scenario_step_state st = {.ops = &ops, .cluster = cluster, .cluster_status = status};
+    scenario_compile_step(&(struct scenario){.name = ""}, &cluster->topology, &step);
     return scenario_step_run(&st, &step);
 }
 
@@ -60,7 +62,7 @@ static int wait_for_leader(struct fake f)
     static struct cluster_status status;
     assert_int_equal(topology_profile("lab", &cluster.topology.timers), ERR_OK);
 
-    const struct scenario_step step = {.step = SCENARIO_QUORUM, .within = "5s"};
+    const struct scenario_step step = {.step = SCENARIO_QUORUM, .within = SCENARIO_TIME_S(5)};
     return run_step(f, &cluster, &status, step);
 }
 
@@ -94,7 +96,7 @@ static int wait_for_pairs(bool pair_sees_peer, bool lone_sees_controller)
         status.procs[i].pg.peer_up = !lone && pair_sees_peer;
     }
 
-    const struct scenario_step step = {.step = SCENARIO_PAIRED, .within = "5s"};
+    const struct scenario_step step = {.step = SCENARIO_PAIRED, .within = SCENARIO_TIME_S(5)};
     return run_step((struct fake){0}, &cluster, &status, step);
 }
 
@@ -164,9 +166,14 @@ static int undo_in_vain(void *context, const struct scenario_fault *)
 
 TEST(test_scenario_step__of_a_long_list_of_faults_only_the_order_that_timed_out_is_the_wait)
 {
-    static struct scenario_entry faults[] = {
-        {.at = "20s", .lasts = "5s", .fault = FAULT_PARTITION, .sides = "pga / sub1"},
-        {.at = "200s", .lasts = "5s", .fault = FAULT_PARTITION, .sides = "pga / sub1"}};
+    static struct scenario_entry faults[] = {{.at = SCENARIO_TIME_S(20),
+                                              .lasts = SCENARIO_TIME_S(5),
+                                              .fault = FAULT_PARTITION,
+                                              .sides = "pga / sub1"},
+                                             {.at = SCENARIO_TIME_S(200),
+                                              .lasts = SCENARIO_TIME_S(5),
+                                              .fault = FAULT_PARTITION,
+                                              .sides = "pga / sub1"}};
     static const struct scenario scenario = {
         .faults = faults, .faults_count = 2, .lose_quorum = true};
     static struct cluster cluster;
@@ -175,6 +182,7 @@ TEST(test_scenario_step__of_a_long_list_of_faults_only_the_order_that_timed_out_
     sim_topology_default(40, "lab", &size);
     assert_int_equal(sim_topology_make(&size, &cluster.topology), ERR_OK);
 
+    struct scenario *compiled = scenario_compile(&scenario, &cluster.topology);
     struct fake f = {.now_us = 0};
     const struct scenario_step_ops ops = {.context = &f,
                                           .now_us = now_us,
@@ -186,13 +194,15 @@ TEST(test_scenario_step__of_a_long_list_of_faults_only_the_order_that_timed_out_
     struct scenario_step_state st = {.ops = &ops,
                                      .cluster = &cluster,
                                      .cluster_status = &status,
-                                     .scenario = &scenario,
+                                     .scenario = compiled,
                                      .quiet = true};
-    const struct scenario_step step = {.step = SCENARIO_FAULTS, .within = "5s"};
+    struct scenario_step step = {.step = SCENARIO_FAULTS, .within = SCENARIO_TIME_S(5)};
+    scenario_compile_step(compiled, &cluster.topology, &step);
 
     assert_int_equal(scenario_step_run(&st, &step), OUTCOME_TIMEOUT);
     scenario_step_wait_end(&st);
     free(st.played);
+    scenario_compile_free(&compiled);
 
     assert_true(f.now_us > 200 * SECOND);
     assert_int_equal(st.wait.from_us, 25 * SECOND);

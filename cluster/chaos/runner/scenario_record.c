@@ -1,0 +1,196 @@
+#include "cluster/chaos/runner/scenario_record.h"
+
+#include "cluster/chaos/runner/scenario_advice.h"
+#include "cluster/chaos/runner/scenario_members.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
+#include "cluster/chaos/verdict/judge.h"
+#include "cluster/judge/text/json_text.h"
+#include "node/base/minmax.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define STARVED_MIN_US 1000000 /* shorter waits for a processor are normal */
+
+void scenario_record_step(struct scenario_phases *p, const struct scenario_step *step, int code)
+{
+    static const char *const marks[] = {
+        [SCENARIO_STEP_OK] = "ok", [SCENARIO_STEP_SENT] = "sent", [SCENARIO_STEP_WARN] = "WARN"};
+
+    bool succeeded = code == OUTCOME_DONE;
+    double at = (double)(scenario_step_now_us(&p->state) - p->began_us) / 1e6;
+    if (!p->quiet) {
+        const char *more = succeeded ? p->state.detail : p->state.why;
+        outcome_progress("%6.1f s  %-4s  %s%s%s", at, succeeded ? marks[p->state.mark] : "FAIL",
+                         scenario_steps_text(step), more[0] != '\0' ? ": " : "", more);
+    }
+
+    if (!succeeded) {
+        char observed[SCENARIO_TEXT_LEN + CLUSTER_STATUS_WHY_LEN];
+        int64_t ms = duration_to_ms(step->limit) + duration_to_ms(p->state.overtime);
+        if (code == OUTCOME_TIMEOUT && (p->state.got_other_answer || ms == 0)) {
+            snprintf(observed, sizeof observed, "%s", p->state.why);
+        } else if (code == OUTCOME_TIMEOUT) {
+            snprintf(observed, sizeof observed, "not within %g s: %s", (double)ms / 1000,
+                     p->state.why);
+        } else {
+            snprintf(observed, sizeof observed, "it cannot be done: %s", p->state.why);
+        }
+
+        json_t *missed =
+            json_pack("{s:o, s:o, s:s}", "title", json_text_of(scenario_steps_text(step)),
+                      "observed", json_text_of(observed), "advice",
+                      scenario_advice_for(&p->state, step, code == OUTCOME_TIMEOUT));
+        const struct scenario_step_wait *wait = &p->state.wait;
+        if (code == OUTCOME_TIMEOUT) {
+            json_object_set_new(missed, "from_us", json_integer(wait->from_us));
+            json_object_set_new(missed, "until_us", json_integer(wait->until_us));
+        }
+        if (code == OUTCOME_TIMEOUT && wait->starved_us >= STARVED_MIN_US) {
+            json_object_set_new(missed, "starved_us", json_integer(wait->starved_us));
+        }
+        json_array_append_new(p->failed, missed);
+    }
+}
+
+void scenario_record_played(struct scenario_phases *p, const struct scenario_step *step,
+                            int64_t at_us)
+{
+    const struct scenario_step_state *st = &p->state;
+    char line[SCENARIO_STEPS_LINE_LEN];
+    json_t *one =
+        json_pack("{s:s, s:I, s:s, s:o, s:I}", "phase", p->phase, "number", (json_int_t)p->number,
+                  "step", scenario_steps_word(step), "text",
+                  json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
+
+    if (proc_id_some(st->subject)) {
+        json_object_set_new(one, "node",
+                            json_text_of(topology_name(&st->cluster->topology, st->subject)));
+    }
+    if (st->result[0] != '\0') {
+        json_object_set_new(one, "result", json_text_of(st->result));
+    }
+    if (scenario_step_has(step, SCENARIO_STEP_HANDS_OVER)) {
+        json_object_set_new(one, "hands_over_us", json_integer(max(st->pace.led_us, at_us)));
+    }
+
+    json_array_append_new(p->played, one);
+    if (st->order != 0) {
+        json_array_append_new(p->orders, json_pack("[O, i]", one, (int)st->order));
+    }
+}
+
+/* A change of the members may end long after its step, so its result is taken last. */
+static void add_results_of_orders(const struct scenario_phases *p)
+{
+    for (size_t i = 0; i < json_array_size(p->orders); i++) {
+        const json_t *pair = json_array_get(p->orders, i);
+        const uint32_t order = (uint32_t)json_integer_value(json_array_get(pair, 1));
+        char result[CLUSTER_STATUS_WHY_LEN];
+        json_object_set_new(json_array_get(pair, 0), "result",
+                            json_text_of(scenario_members_result(&p->state, order, result)));
+    }
+}
+
+json_t *scenario_record_lesson(const struct scenario_phases *p)
+{
+    if (p->state.lesson.steps == NULL) {
+        return NULL;
+    }
+    return json_pack("{s:o, s:O, s:I, s:I}", "title", json_text_of(p->state.scenario->title),
+                     "steps", p->state.lesson.steps, "branch",
+                     (json_int_t)max(p->state.scenario->branch, 1u), "setup",
+                     (json_int_t)p->state.lesson.setup);
+}
+
+/* NULL if no fault was skipped that the run needs. */
+static json_t *skipped_json(const struct scenario_step_state *st)
+{
+    if (st->skipped[0] == '\0' || st->setup.is_random) {
+        return NULL;
+    }
+
+    const uint32_t n = st->scenario->faults_count - st->played_n;
+    json_t *observed = json_text_of(st->skipped);
+    if (n > 1) {
+        json_text_add(observed, "; %u of %u faults were not made", n, st->scenario->faults_count);
+    }
+    return json_pack("{s:o, s:s}", "observed", observed, "advice", st->skipped_advice);
+}
+
+/* NULL if every fault that a person has written came on time, or not at all. */
+static json_t *put_off_json(const struct scenario_step_state *st)
+{
+    if (st->put_off_n == 0 || st->setup.is_random) {
+        return NULL;
+    }
+
+    json_t *text = json_text_of(st->put_off);
+    if (st->put_off_n > 1) {
+        json_text_add(text, " In all, %u of %u faults were put off.", st->put_off_n,
+                      st->scenario->faults_count);
+    }
+    return text;
+}
+
+json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or_null)
+{
+    const struct scenario_step_state *st = &p->state;
+
+    /* Once a person has acted, the run is no longer the lesson. */
+    json_t *claim = p->has_acted ? NULL : st->lesson.claim;
+    json_t *steps = json_pack(
+        "{s:b, s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "safety_first", 1, "claim",
+        claim, "is_lesson", st->scenario->lesson > 0, "skipped", skipped_json(st), "unjudged",
+        (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
+        scenario_record_lesson(p), "at_most", at_most_or_null, "left_out",
+        st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
+
+    json_t *put_off = put_off_json(st);
+    if (put_off != NULL) {
+        json_object_set_new(steps, "put_off", put_off);
+    }
+
+    if (p->played != NULL) {
+        add_results_of_orders(p);
+        json_object_set(steps, "played", p->played);
+        json_object_set(steps, "requests", st->requests);
+    }
+    if (p->unready) {
+        json_object_set_new(steps, "unready", json_true());
+    }
+    if (st->scenario->breaks_nothing) {
+        json_object_set_new(steps, "breaks_nothing", json_true());
+    }
+    if (st->scenario->raft_bug != SIM_BUG_NONE) {
+        json_object_set_new(steps, "raft_bug", json_true());
+    }
+
+    json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency.text));
+    json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter.text));
+    return steps;
+}
+
+int scenario_record_keep(const struct scenario_phases *p, const char *run_folder)
+{
+    char path[SCENARIO_PATH_LEN];
+    struct scenario played = *p->state.scenario;
+    const bool has_list = p->state.played != NULL && !p->has_actions;
+    char *whole = has_list ? realpath(run_folder, NULL) : NULL;
+    if (whole == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    played.site = (struct scenario_site){.nodes = 0};
+    played.faults = p->state.played;
+    played.faults_count = p->state.played_n;
+    snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);
+
+    snprintf(path, sizeof path, "%s/topology.yaml", run_folder);
+    int code = judge_copy(path, played.topology); /* its name cannot clash with a user's file */
+    snprintf(path, sizeof path, "%s/" SCENARIO_PLAYED, run_folder);
+    free(whole);
+
+    TRY(code);
+    return scenario_save(&played, path);
+}

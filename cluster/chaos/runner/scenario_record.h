@@ -1,0 +1,24 @@
+/* scenario_record: what a run keeps of its steps: their lines of progress, the steps that failed,
+ * the steps of an exercise's answer, and the faults as they were played. */
+#ifndef CLUSTER_CHAOS_RUNNER_SCENARIO_RECORD_H
+#define CLUSTER_CHAOS_RUNNER_SCENARIO_RECORD_H
+
+#include "cluster/chaos/runner/scenario_phases.h"
+
+/* Print the line of a step that has ended with `code`, and keep a failed one for the verdict. */
+void scenario_record_step(struct scenario_phases *p, const struct scenario_step *step, int code);
+/* Keep a step that began at `at_us` for the answer of an exercise (raft_steps.h). */
+void scenario_record_played(struct scenario_phases *p, const struct scenario_step *step,
+                            int64_t at_us);
+
+/* The lesson as it was played, {title, steps, branch, setup}, as a new reference; NULL if there
+ * were no texts. */
+json_t *scenario_record_lesson(const struct scenario_phases *p);
+/* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
+ * new reference. */
+json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or_null);
+/* If the scenario played a list of faults, save the list as it was actually played, in a scenario
+ * file of the run. */
+MUST_CHECK int scenario_record_keep(const struct scenario_phases *p, const char *run_folder);
+
+#endif
