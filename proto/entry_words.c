@@ -120,8 +120,11 @@ struct entry_words_fields entry_words_read(const char *words)
     struct entry_words_fields fields = {.node = ""};
     if (strncmp(words, CALLS_TO, strlen(CALLS_TO)) == 0) {
         const char *number = words + strlen(CALLS_TO);
+        snprintf(fields.number, sizeof fields.number, "%.*s", (int)strcspn(number, " "), number);
         read_field(number + strcspn(number, " "), GO_TO, fields.forward, sizeof fields.forward);
     } else if (strncmp(words, FORWARD_OF, strlen(FORWARD_OF)) == 0) {
+        const char *number = words + strlen(FORWARD_OF);
+        snprintf(fields.number, sizeof fields.number, "%.*s", (int)strcspn(number, " "), number);
         snprintf(fields.forward, sizeof fields.forward, "off");
     } else {
         const char *after_count = words + strspn(words, "0123456789");

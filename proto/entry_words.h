@@ -18,6 +18,7 @@ void entry_words_describe(const struct topology *t, const struct msg_op_log_row 
 /* What the words of an entry hold; "" where it is another command. */
 struct entry_words_fields {
     char node[NAME_LEN];      /* at which devices register */
+    char number[NUMBER_LEN];  /* whose forward is written */
     char forward[NUMBER_LEN]; /* the number that calls go to */
 };
 /* The inverse of entry_words_describe. Runs store an entry only in these words, so they are a file

@@ -23,6 +23,7 @@ rehome_library(base PURE
         name.c
         nearest.c
         number.c
+        raft_cause.c
         raft_timers.c
         roster.c
         stamp.c

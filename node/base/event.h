@@ -38,7 +38,8 @@
     X(RAFT_SERVING, raft_serving,                                                                  \
       "a new leader passed its barrier and serves; value: applied so far; value2: term")           \
     X(RAFT_SNAPSHOT, raft_snapshot,                                                                \
-      "text: a snapshot was taken, installed, or loaded at a start; value: its index")             \
+      "text: a snapshot was taken, installed, or loaded at a start; value: its index; reason: "    \
+      "it was taken by order, or as the log was full")                                             \
     X(STATE_HASH, state_hash, "the registry's hash: value: at index; value2: the hash")            \
     X(LEASE_GOT, lease_got, "this node holds a lease again")                                       \
     X(LEASE_LOST, lease_lost, "this node has no lease any more")                                   \
@@ -317,7 +318,27 @@
       "a simulated node received such a message of peer as confirm_sent tells; text: its fields; " \
       "value2: term, if it has one")                                                               \
     X(CONFIG_LOADED, config_loaded,                                                                \
-      "a node has the setting fallback from a snapshot; text: name=value; value: Raft index")
+      "a node has the setting fallback from a snapshot; text: name=value; value: Raft index")      \
+    X(RAFT_STANDS, raft_stands,                                                                    \
+      "a node stands for election; text: why; peer: the leader that hands over; value: the "       \
+      "voters; value2: the term; epoch: 1 in a pre-vote")                                          \
+    X(RAFT_STOOD, raft_stood,                                                                      \
+      "a node's election has ended; text: how; peer: whose message ended it; value: the votes "    \
+      "that it has counted; value2: the term; epoch: 1 in a pre-vote")                             \
+    X(RAFT_HANDOVER, raft_handover,                                                                \
+      "a handover to peer; text: why it begins, how it goes on, or, with a reason, why it is "     \
+      "refused; value2: the term")                                                                 \
+    X(RAFT_CHANGE, raft_change,                                                                    \
+      "a change of peer's membership; text: how far it has come, or, with a reason, why it is "    \
+      "refused; value: the index of its entry; epoch: that entry's term; value2: what peer "       \
+      "becomes")                                                                                   \
+    X(RAFT_DECLINED, raft_declined,                                                                \
+      "an order to stand or to take a snapshot had no effect; text: which, and why")               \
+    X(RAFT_SNAPSHOT_SENT, raft_snapshot_sent,                                                      \
+      "a leader sent peer its snapshot; value: its index; value2: the leader's term")              \
+    X(RAFT_REPAIR, raft_repair,                                                                    \
+      "peer refuses the leader's entries, or has ceased to; text: which; value: the index that "   \
+      "it refused, or the first that was sent again; value2: how many refusals")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
@@ -331,6 +352,10 @@ enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
 
 /* How a leg began. */
 enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };
+
+/* What a change of the members makes of a node. libraft announces a new one before it gives it a
+ * role. */
+enum member_change { CHANGE_ANNOUNCED = 1, CHANGE_SPARE, CHANGE_STANDBY, CHANGE_VOTER };
 
 struct event {
     enum event_kind kind;

@@ -62,6 +62,17 @@
     X(CONFIRM_RECEIVED, confirm_received, value2, term, NUMBER)             \
     X(RAFT_TAMPERED, raft_tampered, value, due_in, TIME)                    \
     X(RAFT_TAMPERED, raft_tampered, value2, copy, NUMBER)                   \
+    X(RAFT_STANDS, raft_stands, value, voters, NODES)                       \
+    X(RAFT_STANDS, raft_stands, value2, term, NUMBER)                       \
+    X(RAFT_STOOD, raft_stood, value, votes, NODES)                          \
+    X(RAFT_STOOD, raft_stood, value2, term, NUMBER)                         \
+    X(RAFT_HANDOVER, raft_handover, value2, term, NUMBER)                   \
+    X(RAFT_CHANGE, raft_change, value, index, NUMBER)                       \
+    X(RAFT_CHANGE, raft_change, value2, becomes, CHANGE)                    \
+    X(RAFT_SNAPSHOT_SENT, raft_snapshot_sent, value, index, NUMBER)         \
+    X(RAFT_SNAPSHOT_SENT, raft_snapshot_sent, value2, term, NUMBER)         \
+    X(RAFT_REPAIR, raft_repair, value, index, NUMBER)                       \
+    X(RAFT_REPAIR, raft_repair, value2, refusals, NUMBER)                   \
     X(ABSTAINS, abstains, value, begins, FLAG)                              \
     X(RAFT_ERA, raft_era, value, index, NUMBER)                             \
     X(RAFT_ERA, raft_era, value2, term, NUMBER)                             \
@@ -212,6 +223,7 @@
 #define EVENT_FORM_AGENT_STATE(F, ...)  EVENT_FORM_ENUM(F, agent_state, __VA_ARGS__)
 #define EVENT_FORM_AGENT_REQUEST(F, ...) EVENT_FORM_ENUM(F, agent_request, __VA_ARGS__)
 #define EVENT_FORM_BALLOT(F, ...)       EVENT_FORM_ENUM(F, ballot, __VA_ARGS__)
+#define EVENT_FORM_CHANGE(F, ...)       EVENT_FORM_ENUM(F, member_change, __VA_ARGS__)
 #define EVENT_FORM_DEVICE_STATE(F, ...) EVENT_FORM_ENUM(F, device_state, __VA_ARGS__)
 #define EVENT_FORM_KEY(F, ...)          EVENT_FORM_ENUM(F, key, __VA_ARGS__)
 #define EVENT_FORM_LEG(F, ...)          EVENT_FORM_ENUM(F, leg, __VA_ARGS__)

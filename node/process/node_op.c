@@ -5,6 +5,7 @@
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
 #include "node/base/workload_key.h"
+#include "node/replica/replica_handover.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_rejoin.h"
@@ -124,7 +125,7 @@ static void check_transfer(struct node *n, struct node_operation *o)
         /* libraft abandons a transfer after one election timeout: retry while the target
          * answers. */
         if (proc_set_has(replica_progress_heard(r), o->transferee)) {
-            err_ignore(member_transfer(&n->member, o->transferee),
+            err_ignore(replica_handover_begin(&n->member.replica, o->transferee, RAFT_CAUSE_AGAIN),
                        "only a hand-over that libraft gave up begins again");
         }
         n->transferring = true;

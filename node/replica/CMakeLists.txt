@@ -7,9 +7,12 @@ rehome_library(replica PURE
         member_read.c
         member_standing.c
         replica.c
+        replica_campaign.c
+        replica_change.c
         replica_entry.c
         replica_era.c
         replica_fsm.c
+        replica_handover.c
         replica_log.c
         replica_members.c
         replica_patience.c

@@ -3,8 +3,11 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/valid.h"
+#include "node/replica/replica_campaign.h"
+#include "node/replica/replica_change.h"
 #include "node/replica/replica_entry.h"
 #include "node/replica/replica_fsm.h"
+#include "node/replica/replica_handover.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_rejoin.h"
@@ -322,8 +325,7 @@ static struct raft *raft_at(const struct replica *r)
     return u.variable;
 }
 
-/* Whether this node leads. A new leadership counts only once replica_poll has noticed it. */
-static bool leads(const struct replica *r)
+bool replica_leads(const struct replica *r)
 {
     return r->running && r->standing == RAFT_STATE_LEADER &&
            raft_state(raft_at(r)) == RAFT_LEADER && r->term == raft_current_term(&r->raft);
@@ -394,7 +396,7 @@ static void campaign_after_loss(struct replica *r, struct instant now)
     }
 
     r->lost_at = instant_add(instant_add(now, retry_wait(r, now)), r->round_trip);
-    replica_seam_campaign(r);
+    (void)replica_campaign_begin(r, RAFT_CAUSE_LOST_LEADER);
 }
 
 void replica_insist(struct replica *r)
@@ -426,25 +428,31 @@ enum err replica_time_out(struct replica *r)
 
     trace(r, &(struct event){.kind = EVENT_RAFT_TIMEOUT});
     replica_insist(r);
-    replica_seam_campaign(r);
+    if (!replica_campaign_begin(r, RAFT_CAUSE_ORDER)) {
+        trace(r, &(struct event){.kind = EVENT_RAFT_DECLINED,
+                                 .text = "does not stand: it is still writing to its disk"});
+    }
     return ERR_OK;
 }
 
 void replica_yield(struct replica *r)
 {
-    err_ignore(replica_transfer(r, replica_progress_best(r)), "tried again later");
+    err_ignore(replica_handover_begin(r, replica_progress_best(r), RAFT_CAUSE_NO_LEASE),
+               "tried again later");
 }
 
 enum err replica_transfer(struct replica *r, struct proc_id to)
 {
-    if (!leads(r) || raft_transferee(&r->raft) != 0) {
-        return ERR_STATE;
-    }
-    if (proc_id_eq(to, r->config.self) || members_of(replica_members(r), to) != MEMBERSHIP_VOTER) {
-        return ERR_INVALID;
-    }
+    return replica_handover_begin(r, to, RAFT_CAUSE_ORDER);
+}
 
-    return err_from_raft(raft_transfer(&r->raft, &r->transfer, to.v, NULL));
+void replica_notice(struct replica *r)
+{
+    if (r->running && r->failure == ERR_OK) {
+        replica_campaign_notice(r);
+        replica_handover_notice(r);
+        replica_change_notice(r);
+    }
 }
 
 void replica_poll(struct replica *r, struct instant now)
@@ -463,6 +471,7 @@ void replica_poll(struct replica *r, struct instant now)
         replica_fsm_slice(r);
     }
 
+    replica_notice(r);
     notice_state_change(r);
     replica_members_notice(r);
     if (r->standing == RAFT_STATE_LEADER) {
@@ -487,7 +496,7 @@ struct instant replica_deadline(const struct replica *r)
 enum err replica_submit(struct replica *r, const struct msg *propose)
 {
     ASSERT(propose->kind == MSG_PROPOSE);
-    if (!leads(r)) {
+    if (!replica_leads(r)) {
         return ERR_STATE;
     }
 
@@ -501,7 +510,7 @@ enum err replica_submit(struct replica *r, const struct msg *propose)
 
 enum err replica_confirm(struct replica *r)
 {
-    if (!leads(r)) {
+    if (!replica_leads(r)) {
         return ERR_STATE;
     }
     r->confirm_wanted = true;
@@ -512,7 +521,7 @@ enum err replica_confirm(struct replica *r)
 
 bool replica_serving(const struct replica *r)
 {
-    return (leads(r) || PLANTED(USURP)) && r->serving_term == r->term;
+    return (replica_leads(r) || PLANTED(USURP)) && r->serving_term == r->term;
 }
 
 struct instant replica_passed(const struct replica *r)
@@ -571,7 +580,11 @@ uint64_t replica_snapshot(const struct replica *r)
 void replica_compact(struct replica *r)
 {
     if (replica_snapshot(r) < replica_applied(r)) {
+        r->snapshot_ordered = true;
         raft_set_snapshot_threshold(&r->raft, 1);
+    } else {
+        trace(r, &(struct event){.kind = EVENT_RAFT_DECLINED,
+                                 .text = "takes no snapshot: it has applied nothing new"});
     }
 }
 

@@ -14,6 +14,7 @@
 #define NODE_REPLICA_REPLICA_H
 
 #include "node/base/members.h"
+#include "node/base/raft_cause.h"
 #include "node/registry/registry_era.h"
 #include "node/registry/registry_snapshot.h"
 #include "node/replica/replica_log.h"
@@ -23,6 +24,7 @@
 
 #define REPLICA_ENTRY_MAX   262144 /* bytes of one log entry */
 #define REPLICA_ADDRESS_LEN 48
+#define REPLICA_SENDS       8 /* to a follower, whose times are kept */
 
 struct replica_peer {
     struct proc_id id;
@@ -59,6 +61,43 @@ struct replica_follower {
     uint64_t lacked, behind_since; /* entries it lacked on returning, and when; 0: not behind */
     uint64_t awaits;               /* notify it that this index is committed; 0: nothing due */
     enum progress progress;        /* as last traced */
+
+    uint64_t sent_at[REPLICA_SENDS]; /* of the latest messages to it, the newest first */
+    struct replica_repair {
+        uint32_t refusals; /* 0: none is under way */
+        uint64_t refused;  /* the first index that it refused */
+        uint64_t from;     /* the lowest entry that was sent to it since */
+        bool by_snapshot;
+    } repair;
+};
+
+/* See replica_campaign.h. */
+struct replica_campaign {
+    bool is_open, pre_vote;
+    bool has_won; /* the election by which it leads is traced */
+    uint64_t term;
+    uint64_t asked, votes; /* sets of nodes */
+    enum raft_cause cause;
+    enum raft_cause due; /* of an election that the current tick begins; NONE: the timer */
+    uint64_t ignored_in; /* the last term in which it has traced an ignored TimeoutNow */
+};
+
+/* See replica_handover.h. */
+struct replica_handover {
+    struct proc_id to; /* none: no handover is under way */
+    uint64_t term;
+    bool told, was_ready; /* TimeoutNow was sent, and `to` had confirmed the whole log then */
+};
+
+/* See replica_change.h. */
+struct replica_change {
+    uint64_t index, term; /* of the newest entry that was seen uncommitted */
+    bool is_open;         /* its fate is not known yet */
+    struct proc_id node;
+    enum member_change becomes;
+    struct proc_id promotee; /* the standby whose catch-up the leader awaits */
+    struct proc_id refused;  /* the node and the reason of the last refusal */
+    const char *why;
 };
 
 /* The last vote request or answer traced for a peer, kept to suppress repeats. */
@@ -143,6 +182,10 @@ struct replica {
     uint64_t led_since, ticked_at, leader_heard, dismissed_at; /* by libraft's clock */
     struct replica_rejoin rejoin;
     struct replica_patience patience;
+    struct replica_campaign campaign;
+    struct replica_handover handover;
+    struct replica_change changing;
+    bool snapshot_ordered;
     uint32_t snapshot_every;
     struct replica_taking taking;
     struct replica_commits commits;
@@ -168,7 +211,7 @@ struct replica {
     unsigned drawn;     /* libraft's random state when the seam last drew a timeout */
     uint64_t lost_term; /* the term in which the leader's connection closed */
     struct instant lost_at, lost_until; /* the next and the last time to campaign after that */
-    struct duration round_trip;         /* added to the pause between those campaigns */
+    struct duration round_trip;         /* of a slowed network; lengthens the pause between those */
     uint64_t insists_in;                /* the term in which it gives way to nobody */
     uint64_t unopposed_until;           /* on libraft's clock; see replica_ask_unopposed */
     uint64_t contradicted_in;           /* the last term in which a leader had another log */
@@ -200,6 +243,8 @@ bool replica_closed(const struct replica *r);
 
 /* After every event of the loop: notice leadership, submit pending batches. */
 void replica_poll(struct replica *r, struct instant now);
+/* Trace what libraft's last step has done to an election, a handover or a change of the members. */
+void replica_notice(struct replica *r);
 struct instant replica_deadline(const struct replica *r);
 
 /* Leader only: add a batch (a MSG_PROPOSE) to the next log entry.
@@ -217,7 +262,7 @@ MUST_CHECK enum err replica_confirm(struct replica *r);
  * has turned fast failover off. */
 void replica_peer_lost(struct replica *r, struct instant now, struct proc_id peer);
 
-/* Try to transfer the leadership to the responsive voter with the longest log. */
+/* For a leader without a lease: try to hand over to the responsive voter with the longest log. */
 void replica_yield(struct replica *r);
 
 /* Transfer the leadership to a given voter; replica_leader shows whether it took over.
@@ -250,6 +295,8 @@ void replica_compact(struct replica *r);
 void replica_read_log(const struct replica *r, uint64_t after, uint32_t skip, struct msg *scratch,
                       struct msg_op_log *ret_page);
 
+/* Whether this node leads. A new leadership counts only once replica_poll has noticed it. */
+bool replica_leads(const struct replica *r);
 /* Whether this node leads and has committed a barrier in its term. */
 bool replica_serving(const struct replica *r);
 /* When the latest committed barrier was submitted: a majority followed this node after that. */

@@ -135,6 +135,8 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
 
     struct event event = {.kind = EVENT_RAFT_SNAPSHOT, .text = "taken"};
     event.value = (int64_t)raft_last_applied(&r->raft);
+    event.reason = r->snapshot_ordered ? REASON_ORDERED : REASON_FULL;
+    r->snapshot_ordered = false;
     trace(r, &event);
     return 0;
 }

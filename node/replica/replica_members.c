@@ -2,6 +2,8 @@
 
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/replica/replica_change.h"
+#include "node/replica/replica_handover.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_seam.h"
 
@@ -169,8 +171,15 @@ static enum reason with_reason(const char **ret_why, enum reason reason, const c
     return reason;
 }
 
-enum reason replica_members_step(struct replica *r, struct proc_id node, enum membership wanted,
-                                 const char **ret_why)
+/* A change between spare and voter goes through standby. */
+static enum membership next_towards(enum membership current, enum membership wanted)
+{
+    return current != MEMBERSHIP_STANDBY ? MEMBERSHIP_STANDBY : wanted;
+}
+
+/* REASON_NONE: the node has that membership, or can take the next step towards it. */
+static enum reason check_step(const struct replica *r, struct proc_id node, enum membership wanted,
+                              const char **ret_why)
 {
     /* Only a leader that has committed an entry of its own term knows of every earlier change. */
     if (!replica_serving(r) || r->raft.state != RAFT_LEADER || raft_transferee(&r->raft) != 0) {
@@ -182,8 +191,7 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
 
     const struct members now = replica_members(r);
     const enum membership current = members_of(now, node);
-    /* A change between spare and voter goes through standby. */
-    const enum membership next = current != MEMBERSHIP_STANDBY ? MEMBERSHIP_STANDBY : wanted;
+    const enum membership next = next_towards(current, wanted);
     const char *lack = members_change_problem(r->config.topology, now, node, wanted);
     const uint64_t heard = replica_progress_heard(r);
 
@@ -209,13 +217,34 @@ enum reason replica_members_step(struct replica *r, struct proc_id node, enum me
         return with_reason(ret_why, REASON_NO_QUORUM,
                            "too few of the remaining voters answer to be a majority");
     }
+    return with_reason(ret_why, REASON_NONE, "");
+}
 
+enum reason replica_members_step(struct replica *r, struct proc_id node, enum membership wanted,
+                                 const char **ret_why)
+{
+    const enum reason reason = check_step(r, node, wanted, ret_why);
+    if (reason != REASON_NONE) {
+        /* Whoever asks again while this very change proceeds is not refused. */
+        const bool leaves = proc_id_eq(node, r->config.self) && proc_id_some(r->handover.to);
+        if (!leaves && !(replica_serving(r) && replica_change_awaits(r, node))) {
+            replica_change_refuse(r, node, wanted, reason, *ret_why);
+        }
+        return reason;
+    }
+
+    const enum membership current = members_of(replica_members(r), node);
+    if (current == wanted) {
+        return REASON_NONE;
+    }
     if (proc_id_eq(node, r->config.self)) {
-        replica_yield(r);
+        err_ignore(replica_handover_begin(r, replica_progress_best(r), RAFT_CAUSE_LEAVES),
+                   "tried again with the next request");
         return with_reason(ret_why, REASON_BUSY, "it is the leader, and must hand over first");
     }
 
-    propose(r, node, next);
+    propose(r, node, next_towards(current, wanted));
+    replica_change_notice(r);
     return with_reason(ret_why, REASON_BUSY, "a change of the members is under way");
 }
 

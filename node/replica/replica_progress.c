@@ -6,6 +6,8 @@
 #include "node/replica/replica_seam.h"
 #include "node/replica/replica_timers.h"
 
+#include <string.h>
+
 #define KNOWN_VERSION 2201
 
 static_assert(MAX_op_follower >= NODES_MAX, "every follower has a row, and so has the node itself");
@@ -135,6 +137,86 @@ static void detect_lost_log(const struct replica *r, struct replica_follower *f,
     }
 }
 
+static void trace(const struct replica *r, enum event_kind kind, struct proc_id peer,
+                  uint64_t value, uint64_t value2)
+{
+    world_trace(r->config.world, &(struct event){.kind = kind,
+                                                 .peer = peer,
+                                                 .value = (int64_t)value,
+                                                 .value2 = (int64_t)value2});
+}
+
+static void trace_repair(const struct replica *r, struct proc_id peer, enum raft_cause cause,
+                         uint64_t index, uint32_t refusals)
+{
+    const struct event e = raft_cause_put(cause, (struct event){.kind = EVENT_RAFT_REPAIR,
+                                                                .peer = peer,
+                                                                .value = (int64_t)index,
+                                                                .value2 = refusals});
+    world_trace(r->config.world, &e);
+}
+
+/* A refusal of an entry that the follower has confirmed since is a late one. */
+static void count_refusal(const struct replica *r, struct replica_follower *f, struct proc_id peer,
+                          uint64_t rejected)
+{
+    raft_index match = 0;
+    if (raft_match_index(&r->raft, peer.v, &match) != 0 || rejected <= match) {
+        return;
+    }
+
+    if (f->repair.refusals++ == 0) {
+        f->repair.refused = rejected;
+        trace_repair(r, peer, RAFT_CAUSE_BEGUN, rejected, 1);
+    }
+}
+
+void replica_progress_send(struct replica *r, const struct raft_message *message)
+{
+    const bool is_snapshot = message->type == RAFT_INSTALL_SNAPSHOT;
+    const struct raft_append_entries *m = &message->append_entries;
+    struct replica_follower *f = is_snapshot || message->type == RAFT_APPEND_ENTRIES
+                                     ? follower_of(r, message->server_id)
+                                     : NULL;
+    if (f == NULL) {
+        return;
+    }
+
+    memmove(f->sent_at + 1, f->sent_at, sizeof f->sent_at - sizeof f->sent_at[0]);
+    f->sent_at[0] = now_ms(r);
+
+    struct replica_repair *repair = &f->repair;
+    if (is_snapshot) {
+        repair->by_snapshot = repair->refusals > 0;
+        trace(r, EVENT_RAFT_SNAPSHOT_SENT, (struct proc_id){(uint16_t)message->server_id},
+              message->install_snapshot.last_index, replica_term(r));
+    } else if (repair->refusals > 0 && (repair->from == 0 || m->prev_log_index < repair->from)) {
+        repair->from = m->prev_log_index + 1;
+    }
+}
+
+/* When the message was sent that a follower answers now. An answer does not name its message, but
+ * it cannot be to one that is younger than a round trip. */
+static uint64_t asked_at(const struct replica *r, const struct replica_follower *f)
+{
+    const uint64_t now = now_ms(r);
+    uint64_t at = now;
+    for (size_t i = 0; i < REPLICA_SENDS && f->sent_at[i] != 0; i++) {
+        at = f->sent_at[i];
+        if (now - at >= (uint64_t)duration_to_ms(r->round_trip)) {
+            break;
+        }
+    }
+    return at;
+}
+
+/* An era begins far above the last index, and the indexes between hold no entries. */
+static uint64_t count_lacked(const struct replica *r, uint64_t has)
+{
+    const uint64_t era = r->config.era.index, committed = replica_committed(r);
+    return committed - max(has, era > 0 && era <= committed ? era - 1 : 0);
+}
+
 void replica_progress_receive(struct replica *r, struct raft_message *message)
 {
     struct raft_append_entries_result *m = &message->append_entries_result;
@@ -150,9 +232,10 @@ void replica_progress_receive(struct replica *r, struct raft_message *message)
     }
     if (!is_responsive(r, f) && f->lacked == 0 &&
         has + REPLICA_PROGRESS_IN_FLIGHT < replica_committed(r)) {
-        f->lacked = replica_committed(r) - has;
-        f->behind_since = now_ms(r);
+        f->lacked = count_lacked(r, has);
+        f->behind_since = asked_at(r, f);
     }
+    count_refusal(r, f, (struct proc_id){(uint16_t)message->server_id}, m->rejected);
 
     f->heard = now_ms(r);
     detect_lost_log(r, f, m);
@@ -164,15 +247,6 @@ void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t in
     if (f != NULL) {
         f->awaits = index;
     }
-}
-
-static void trace(const struct replica *r, enum event_kind kind, struct proc_id peer,
-                  uint64_t value, uint64_t value2)
-{
-    world_trace(r->config.world, &(struct event){.kind = kind,
-                                                 .peer = peer,
-                                                 .value = (int64_t)value,
-                                                 .value2 = (int64_t)value2});
 }
 
 /* After a cut, libraft probes a follower until that confirms a new entry, and sends it this entry
@@ -210,6 +284,14 @@ void replica_progress_poll(struct replica *r)
                                                          .epoch = (uint32_t)row->match,
                                                          .value = row->progress,
                                                          .value2 = (int64_t)unconfirmed});
+        }
+
+        const struct replica_repair *repair = &f->repair;
+        if (repair->refusals > 0 && row->match >= repair->refused) {
+            trace_repair(r, row->node,
+                         repair->by_snapshot ? RAFT_CAUSE_BY_SNAPSHOT : RAFT_CAUSE_REPAIRED,
+                         repair->by_snapshot ? 0 : repair->from, repair->refusals);
+            f->repair = (struct replica_repair){0};
         }
 
         if (f->lacked != 0 && row->match >= replica_committed(r)) {

@@ -20,6 +20,8 @@ struct proc_id replica_progress_best(const struct replica *r);
 
 /* Inspect an incoming message before libraft does. May change its term. */
 void replica_progress_receive(struct replica *r, struct raft_message *message);
+/* Call it for every message that goes out. */
+void replica_progress_send(struct replica *r, const struct raft_message *message);
 /* A batch or a read of `node` waits until that node learns that `index` is committed, so notify it
  * without waiting for libraft's next heartbeat. */
 void replica_progress_awaits(struct replica *r, struct proc_id node, uint64_t index);

@@ -4,7 +4,9 @@
 #include "node/base/plant.h"
 #include "node/base/rand.h"
 #include "node/base/valid.h"
+#include "node/replica/replica_campaign.h"
 #include "node/replica/replica_era.h"
+#include "node/replica/replica_handover.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_patience.h"
 #include "node/replica/replica_progress.h"
@@ -95,7 +97,9 @@ static void pass_on(struct replica *r, struct raft_message *message)
     r->last_term = replica_seam_last_term(r);
 
     const bool was_leader = r->raft.state == RAFT_LEADER;
+    replica_campaign_receive(r, message);
     replica_members_receive(r, message);
+    replica_notice(r);
     if (!was_leader) {
         r->led_since = r->raft.now;
     }
@@ -353,6 +357,7 @@ static void give_way(struct replica *r, const struct raft_request_vote *granted)
     if (r->lost_at.us != INSTANT_NEVER.us && !goes_on && r->insists_in != replica_term(r)) {
         r->lost_at = INSTANT_NEVER;
         r->gave_way = true;
+        replica_campaign_give_way(r, (struct proc_id){(uint16_t)granted->candidate_id});
     }
 }
 
@@ -411,6 +416,9 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
     fixed.server_address = current_address(r, message->server_id, message->server_address);
     replica_members_send(r, &fixed);
     replica_patience_send(r, &fixed);
+    replica_campaign_send(r, &fixed);
+    replica_handover_send(r, &fixed);
+    replica_progress_send(r, &fixed);
     replica_votes_trace(r, &fixed);
     return r->io_send(io, req, &fixed, cb);
 }

@@ -1,5 +1,6 @@
 #include "node/replica/replica_votes.h"
 
+#include "node/base/raft_only.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_timers.h"
 
@@ -39,9 +40,8 @@ static void trace_unless_repeat(const struct replica *r, struct replica_ballot *
         now - last->at < (uint64_t)REPLICA_REPEAT_ELECTIONS * r->raft.election_timeout;
     *last = (struct replica_ballot){asked->term, asked->pre_vote, e->value, now};
 
-    /* While the timers are held, each request is a step of an exercise, and belongs in its
-     * answer. */
-    if (repeat && !replica_timers_held(r)) {
+    /* The answer of an exercise tells each round, with the answers that it got. */
+    if (repeat && !replica_timers_held(r) && !raft_only(r->config.topology)) {
         return;
     }
 

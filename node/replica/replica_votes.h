@@ -1,7 +1,7 @@
 /* replica_votes: requests for votes, and the answers with their reasons, as events.
  *
  * libraft reports only yes or no, so the reason is derived from its state. A candidate without a
- * majority repeats its pre-votes indefinitely; repeats are not traced. */
+ * majority repeats its pre-votes indefinitely; only a cluster of Raft alone traces the repeats. */
 #ifndef NODE_REPLICA_REPLICA_VOTES_H
 #define NODE_REPLICA_REPLICA_VOTES_H
 

@@ -7,6 +7,7 @@
 #include "node/base/event_columns.h"
 #include "node/base/event_values.h"
 #include "node/base/members.h"
+#include "node/base/raft_cause.h"
 #include "node/base/stamp.h"
 
 #include <stdio.h>
@@ -23,6 +24,7 @@ enum form {
     FORM_AGENT_STATE,
     FORM_BALLOT,
     FORM_CALL,
+    FORM_CHANGE,
     FORM_DEVICE,
     FORM_DEVICE_STATE,
     FORM_ENDPOINT,
@@ -70,6 +72,9 @@ static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_CLIENT_OPENED] = "version",
                                                      [EVENT_CLIENT_CLOSED] = "status",
                                                      [EVENT_RAFT_MEMBERS] = "index",
+                                                     [EVENT_RAFT_STANDS] = "pre_vote",
+                                                     [EVENT_RAFT_STOOD] = "pre_vote",
+                                                     [EVENT_RAFT_CHANGE] = "term",
                                                      [EVENT_CLIENTS_TOLD] = "state",
                                                      [EVENT_OWN_CLIENT_KNOWS] = "calls",
                                                      [EVENT_CLIENT_SERVED] = "services",
@@ -86,7 +91,7 @@ static const struct {
                   {EVENT_LOCAL_READ_ANSWERED, "index"},   {EVENT_FORWARD_ANSWERED, "index"},
                   {EVENT_FORWARD_READ_ANSWERED, "index"}, {EVENT_WRITE_DUE, "timeout_ms"},
                   {EVENT_READ_DUE, "timeout_ms"},         {EVENT_RAFT_PROGRESS, "match"},
-                  {EVENT_RAFT_ASK, "last_term"}};
+                  {EVENT_RAFT_ASK, "last_term"},          {EVENT_RAFT_CHANGE, "term"}};
 
 #define EPOCH_KEYS (sizeof epoch_keys / sizeof epoch_keys[0])
 
@@ -129,6 +134,8 @@ static const char *word_of(const struct topology *t, enum form form, int64_t v,
         return agent_request_text((enum agent_request)u);
     case FORM_AGENT_STATE:
         return agent_state_text((enum agent_state)u);
+    case FORM_CHANGE:
+        return raft_cause_change_text((enum member_change)u);
     case FORM_DEVICE_STATE:
         return device_state_text((enum device_state)u);
     case FORM_KEY:
@@ -408,7 +415,7 @@ static void add_value_keys(json_t *keys, enum event_kind wanted, enum event_kind
 }
 
 /* A released column of a CSV file keeps its place. So the values of events that are younger than
- * the columns of faults come after those. */
+ * the columns of faults come after those, and those of the youngest after the names of epochs. */
 json_t *event_text_keys(enum event_kind kind)
 {
     const enum event_kind younger = EVENT_WRITE_DUE + 1;
@@ -422,11 +429,13 @@ json_t *event_text_keys(enum event_kind kind)
     }
 #undef COLUMN
 
-    add_value_keys(keys, kind, younger, EVENT_COUNT);
+    add_value_keys(keys, kind, younger, EVENT_RAFT_STANDS);
     for (size_t i = 0; i < EPOCH_KEYS; i++) {
         if (kind == EVENT_NONE || epoch_keys[i].kind == kind) {
             add_key_once(keys, epoch_naming(epoch_keys[i].kind));
         }
     }
+
+    add_value_keys(keys, kind, EVENT_RAFT_STANDS, EVENT_COUNT);
     return keys;
 }

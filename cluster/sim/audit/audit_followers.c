@@ -48,7 +48,8 @@ void audit_followers_heard(struct audit_node *n, uint64_t id, uint64_t stored, b
         const uint64_t had = f->stored != 0 ? min(stored, f->stored) : stored;
         const uint64_t committed = replica_committed(replica_of(n));
         if (f->lacked == 0 && had + REPLICA_PROGRESS_IN_FLIGHT < committed) {
-            f->lacked = committed - had;
+            const uint64_t era = replica_of(n)->config.era.index; /* no entries lie just below */
+            f->lacked = committed - max(had, era > 0 && era <= committed ? era - 1 : 0);
         }
     }
 

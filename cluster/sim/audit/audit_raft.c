@@ -5,6 +5,7 @@
 #include "cluster/sim/sim_raft.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_seam.h"
 #include "node/replica/replica_timers.h"
@@ -495,7 +496,8 @@ static void note_ballot(struct audit_node *n, struct audit_ballot *last, const s
 {
     const struct audit_ballot is = {e->value2, e->value, e->at.us, e->text[0] == 'p'};
     const bool repeats = is.term == last->term && is.value == last->value &&
-                         is.pre_vote == last->pre_vote && !replica_timers_held(replica_of(n));
+                         is.pre_vote == last->pre_vote && !replica_timers_held(replica_of(n)) &&
+                         !raft_only(n->audit->topology);
 
     /* One timeout less than the node waits, because its clock may run fast. */
     const int64_t pause_us =

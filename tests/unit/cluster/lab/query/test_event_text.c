@@ -132,7 +132,8 @@ TEST(test_event_text__no_name_hides_another_key)
                                        EVENT_WRITE_DUE,
                                        EVENT_READ_DUE,
                                        EVENT_RAFT_PROGRESS,
-                                       EVENT_RAFT_ASK};
+                                       EVENT_RAFT_ASK,
+                                       EVENT_RAFT_CHANGE};
     for (size_t i = 0; i < sizeof indexed / sizeof indexed[0]; i++) {
         named[indexed[i]]++;
     }
