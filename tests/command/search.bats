@@ -80,7 +80,7 @@ refused() {
         '  - {at: 150ms, step: time_out, target: S2}' \
         '  - {at: 2s, step: read, target: S1}'
     run -0 play
-    [[ "$output" == *"term 3  S2 loses"*"S1  steps down, as it meets term 3"*" wins with"*"read S1, at: 2s"* ]]
+    [[ "$output" == *"term 3  S2 loses"*"S1  steps down: it has seen term 3"*" wins with"*"read S1, at: 2s"* ]]
 }
 
 @test "timed: a write that commits only after a later step says so" {

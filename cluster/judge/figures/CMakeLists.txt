@@ -12,6 +12,7 @@ rehome_library(figures PURE
         effects_records.c
         exercised.c
         fault_words.c
+        raft_fact.c
         raft_logs.c
         raft_story.c
         replication.c

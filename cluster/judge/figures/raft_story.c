@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define PRE_VOTE "pre-vote"
@@ -28,30 +29,36 @@ static struct raft_story_election *find(struct raft_story *s, struct proc_id can
     return NULL;
 }
 
-static void end_attempts(struct raft_story *s, struct proc_id candidate, enum raft_story_end end)
+/* The candidate's last election if it is not over; else NULL. */
+static struct raft_story_election *running(struct raft_story *s, struct proc_id candidate)
 {
     for (uint32_t i = s->elections_n; i-- > 0;) {
-        struct raft_story_election *one = &s->elections[i];
-        if (proc_id_eq(one->candidate, candidate)) {
-            if (one->end == RAFT_STORY_STANDS) {
-                one->end = end;
-            }
-            return; /* this one has ended those before it */
+        if (proc_id_eq(s->elections[i].candidate, candidate)) {
+            return s->elections[i].is_over ? NULL : &s->elections[i];
         }
+    }
+    return NULL;
+}
+
+static void end_running(struct raft_story *s, struct proc_id candidate, bool died)
+{
+    struct raft_story_election *one = running(s, candidate);
+    if (one != NULL) {
+        one->is_over = true;
+        one->died = died;
     }
 }
 
 /* NULL if the table is full. */
 static struct raft_story_election *add(struct raft_story *s, struct raft_story_election election)
 {
-    end_attempts(s, election.candidate, RAFT_STORY_STOOD_AGAIN);
+    end_running(s, election.candidate, false);
     if (s->elections_n == RAFT_STORY_ELECTIONS_MAX) {
         s->is_cut = true;
         return NULL;
     }
 
-    election.ordered = election.ordered || proc_set_has(s->ordered, election.candidate);
-    s->ordered &= ~proc_set_of(election.candidate);
+    election.facts_before = s->facts_n;
     s->have_stood |= proc_set_of(election.candidate);
     s->elections[s->elections_n] = election;
     return &s->elections[s->elections_n++];
@@ -70,24 +77,37 @@ static struct raft_story_election *find_or_add(struct raft_story *s, const struc
                    .term = term, .at_us = e->at.us, .candidate = candidate, .pre_vote = pre_vote});
 }
 
-static void take_ask(struct raft_story *s, const struct event *e)
+static void take_start(struct raft_story *s, const struct event *e)
 {
-    struct raft_story_election next = {.term = event_raft_ask_term(e),
-                                       .at_us = e->at.us,
-                                       .candidate = e->proc,
-                                       .pre_vote = is_pre_vote(e)};
-    struct raft_story_election *one = find(s, e->proc, next.term, next.pre_vote);
-    struct raft_story_election *trial = find(s, e->proc, next.term, true);
+    const enum raft_cause cause = raft_cause_of(e);
+    const bool by_step = cause == RAFT_CAUSE_ORDER || cause == RAFT_CAUSE_ALONE ||
+                         (cause == RAFT_CAUSE_HANDOVER && proc_set_has(s->handed_to, e->proc));
+    (void)add(s, (struct raft_story_election){.term = event_raft_stands_term(e),
+                                              .at_us = e->at.us,
+                                              .candidate = e->proc,
+                                              .pre_vote = e->epoch != 0,
+                                              .cause = cause,
+                                              .by_step = by_step});
+}
 
-    /* A candidate asks for votes once it has won the pre-vote. */
-    if (trial != NULL && !next.pre_vote) {
-        trial->won = true;
-        next.ordered = trial->ordered;
-    }
+static void take_end(struct raft_story *s, const struct event *e)
+{
+    struct raft_story_election *one = find(s, e->proc, event_raft_stood_term(e), e->epoch != 0);
 
-    if (one == NULL || (next.pre_vote && proc_set_has(s->ordered, e->proc))) {
-        one = add(s, next);
+    /* Late votes may win an election that had ended. Otherwise such an end is that of a later
+     * round, for which the table had no room. */
+    if (one != NULL && (!one->is_over || !one->pre_vote)) {
+        one->is_over = true;
+        one->end = raft_cause_of(e);
+        one->won = one->end == RAFT_CAUSE_WON;
+        one->counted = event_raft_stood_votes(e) & (one->asked | proc_set_of(e->proc));
     }
+}
+
+static void take_request_for_vote(struct raft_story *s, const struct event *e)
+{
+    struct raft_story_election *one =
+        find_or_add(s, e, e->proc, event_raft_ask_term(e), is_pre_vote(e));
     if (one != NULL) {
         one->asked |= proc_set_of(e->peer);
     }
@@ -115,13 +135,13 @@ static void take_leader(struct raft_story *s, const struct event *e)
 {
     struct raft_story_election *one = find_or_add(s, e, e->proc, event_raft_state_term(e), false);
     if (one != NULL) {
-        one->won = true;
+        one->won = one->is_over = true;
     }
 }
 
 uint64_t raft_story_votes(const struct raft_story_election *election)
 {
-    uint64_t votes = proc_set_of(election->candidate);
+    uint64_t votes = proc_set_of(election->candidate) | election->counted;
     PROC_SET_EACH (id, election->answered) {
         if (election->ballots[id.v] == BALLOT_GRANTED) {
             votes |= proc_set_of(id);
@@ -135,13 +155,124 @@ uint32_t raft_story_voters(const struct raft_story_election *election)
     return members_count(election->asked | election->answered | proc_set_of(election->candidate));
 }
 
-bool raft_story_is_open(const struct raft_story_election *election, const struct topology *t,
-                        int64_t end_us)
+enum raft_story_outcome raft_story_outcome(const struct raft_story_election *election,
+                                           const struct topology *t, int64_t end_us)
 {
-    const uint32_t refusals = members_count(election->answered & ~raft_story_votes(election));
-    return !election->won && election->end == RAFT_STORY_STANDS &&
-           2 * refusals < raft_story_voters(election) &&
-           end_us - election->at_us < t->timers.raft_election.us + t->timers.raft_spread.us;
+    const uint64_t votes = raft_story_votes(election);
+    const uint32_t voters = raft_story_voters(election);
+    if (election->won) {
+        return RAFT_STORY_WON;
+    }
+    if (election->pre_vote && election->cause == RAFT_CAUSE_NONE &&
+        2 * members_count(votes) > voters) {
+        return RAFT_STORY_UNRECORDED;
+    }
+
+    const bool has_time =
+        end_us - election->at_us < t->timers.raft_election.us + t->timers.raft_spread.us;
+    const bool can_win = 2 * members_count(election->answered & ~votes) < voters;
+    return !election->is_over && has_time && can_win ? RAFT_STORY_OPEN : RAFT_STORY_LOST;
+}
+
+/* -- Other facts. -- */
+
+static void note_fact(struct raft_story *s, const struct event *e, int64_t led_term)
+{
+    if (s->facts_n == RAFT_STORY_FACTS_MAX) {
+        s->is_cut = true;
+    } else {
+        s->facts[s->facts_n++] = (struct raft_story_fact){.event = *e, .led_term = led_term};
+    }
+}
+
+static void take_plain(struct raft_story *s, const struct event *e)
+{
+    note_fact(s, e, 0);
+}
+
+static void take_snapshot(struct raft_story *s, const struct event *e)
+{
+    if (strcmp(e->text, "loaded") != 0) {
+        note_fact(s, e, 0);
+    }
+}
+
+static void take_handover(struct raft_story *s, const struct event *e)
+{
+    const enum raft_cause cause = raft_cause_of(e);
+    if (cause == RAFT_CAUSE_ORDER || cause == RAFT_CAUSE_AGAIN || cause == RAFT_CAUSE_LEAVES) {
+        s->handed_to |= proc_set_of(e->peer);
+    } else if (cause == RAFT_CAUSE_NO_LEASE) {
+        s->handed_to &= ~proc_set_of(e->peer);
+    }
+    note_fact(s, e, 0);
+}
+
+static const struct event *find_change(const struct raft_story *s, enum raft_cause cause,
+                                       int64_t index, int64_t term)
+{
+    for (uint32_t i = s->facts_n; i-- > 0;) {
+        const struct event *e = &s->facts[i].event;
+        if (e->kind == EVENT_RAFT_CHANGE && event_raft_change_index(e) == index &&
+            e->epoch == term && raft_cause_of(e) == cause) {
+            return e;
+        }
+    }
+    return NULL;
+}
+
+const struct event *raft_story_change(const struct raft_story *s, int64_t index, int64_t term)
+{
+    return find_change(s, RAFT_CAUSE_APPENDED, index, term);
+}
+
+/* A later leader that did not know of the commit logs it again. */
+static void take_change(struct raft_story *s, const struct event *e)
+{
+    if (raft_cause_of(e) != RAFT_CAUSE_COMMITTED ||
+        find_change(s, RAFT_CAUSE_COMMITTED, event_raft_change_index(e), e->epoch) == NULL) {
+        note_fact(s, e, 0);
+    }
+}
+
+static void take_repair(struct raft_story *s, const struct event *e)
+{
+    for (uint32_t i = s->facts_n; raft_cause_of(e) != RAFT_CAUSE_BEGUN && i-- > 0;) {
+        const struct event *start = &s->facts[i].event;
+        if (start->kind == e->kind && proc_id_eq(start->proc, e->proc) &&
+            proc_id_eq(start->peer, e->peer)) {
+            s->facts[i].is_superseded = raft_cause_of(start) == RAFT_CAUSE_BEGUN;
+            break;
+        }
+    }
+    note_fact(s, e, 0);
+}
+
+static void tell_loss(const struct event *e, char ret[RAFT_FACT_LEN])
+{
+    const long long first = event_raft_truncated_index(e), n = event_raft_truncated_entries(e);
+    const char *to = proc_id_some(e->peer) ? "log" : "snapshot";
+    if (n == 1) {
+        snprintf(ret, RAFT_FACT_LEN, "loses entry %lld to the leader's %s", first, to);
+    } else {
+        snprintf(ret, RAFT_FACT_LEN, "loses entries %lld-%lld to the leader's %s", first,
+                 first + n - 1, to);
+    }
+}
+
+bool raft_story_tell(const struct topology *t, const struct raft_story_fact *fact,
+                     char ret[RAFT_FACT_LEN])
+{
+    const struct event *e = &fact->event;
+    if (e->kind == EVENT_RAFT_STATE) {
+        raft_fact_step_down(fact->led_term, event_raft_state_term(e), ret);
+        return true;
+    }
+    if (e->kind == EVENT_RAFT_TRUNCATED) {
+        tell_loss(e, ret);
+        return true;
+    }
+    return !fact->is_superseded && raft_fact_words(t, e, ret);
 }
 
 /* -- Logs. -- */
@@ -164,19 +295,6 @@ static void note_overwritten(struct raft_story *s, struct raft_story_overwritten
     o->indexes[place] = index;
 }
 
-static void note_loss(struct raft_story *s, struct raft_story_loss loss)
-{
-    for (int64_t i = 0; i <= loss.last - loss.first && i <= RAFT_STORY_OVERWRITTEN_MAX; i++) {
-        note_overwritten(s, &s->overwritten[loss.node.v], loss.first + i);
-    }
-
-    if (s->losses_n == RAFT_STORY_LOSSES_MAX) {
-        s->is_cut = true;
-    } else {
-        s->losses[s->losses_n++] = loss;
-    }
-}
-
 static void take_truncation(struct raft_story *s, const struct event *e)
 {
     const int64_t first = event_raft_truncated_index(e);
@@ -185,7 +303,10 @@ static void take_truncation(struct raft_story *s, const struct event *e)
         return; /* the file is damaged */
     }
 
-    note_loss(s, (struct raft_story_loss){e->at.us, first, first + n - 1, e->proc, false});
+    for (int64_t i = 0; i < n && i <= RAFT_STORY_OVERWRITTEN_MAX; i++) {
+        note_overwritten(s, &s->overwritten[e->proc.v], first + i);
+    }
+    note_fact(s, e, 0);
 }
 
 /* The log begins anew after a snapshot, which holds only committed entries. If the old log differs
@@ -195,7 +316,46 @@ static void take_new_log(struct raft_story *s, const struct event *e)
     const struct raft_logs_terms *old = &s->logs.nodes[e->proc.v].log;
     const int64_t first = raft_logs_conflict(old, &s->committed);
     if (first <= event_raft_entry_index(e)) {
-        note_loss(s, (struct raft_story_loss){e->at.us, first, raft_logs_last(old), e->proc, true});
+        take_truncation(s, &(struct event){.kind = EVENT_RAFT_TRUNCATED,
+                                           .proc = e->proc,
+                                           .at = e->at,
+                                           .value = first,
+                                           .value2 = raft_logs_last(old) - first + 1});
+    }
+}
+
+static uint32_t place_of_content(const struct raft_story *s, int64_t index, int64_t term)
+{
+    for (uint32_t i = s->contents_n; i-- > 0;) {
+        if (s->contents[i].index == index && s->contents[i].term == term) {
+            return i;
+        }
+    }
+    return s->contents_n;
+}
+
+const struct raft_logs_content *raft_story_content(const struct raft_story *s, int64_t index,
+                                                   int64_t term)
+{
+    const uint32_t place = place_of_content(s, index, term);
+    return place < s->contents_n ? &s->contents[place] : NULL;
+}
+
+/* Under load, a node leaves out the content; another one may log it. */
+static void take_content(struct raft_story *s, const struct event *e)
+{
+    if (s->contents_n == RAFT_STORY_CONTENTS_MAX || e->epoch >= LOG_ENTRY_COUNT) {
+        return;
+    }
+
+    const int64_t index = event_raft_entry_index(e), term = event_raft_entry_term(e);
+    const uint32_t place = place_of_content(s, index, term);
+    struct raft_logs_content *c = &s->contents[place];
+    s->contents_n = max(s->contents_n, place + 1);
+    if (c->text[0] == '\0') {
+        *c = (struct raft_logs_content){
+            .index = index, .term = term, .kind = (enum log_entry)e->epoch};
+        memcpy(c->text, e->text, sizeof c->text);
     }
 }
 
@@ -211,29 +371,12 @@ static void take_commit(struct raft_story *s, const struct event *e)
     }
 }
 
-static void note_turn(struct raft_story *s, const struct event *e, enum raft_story_turn_kind kind,
-                      int64_t number)
-{
-    if (s->turns_n < RAFT_STORY_TURNS_MAX) {
-        s->turns[s->turns_n++] = (struct raft_story_turn){kind, e->at.us, number, e->proc};
-    }
-}
-
-static void take_snapshot(struct raft_story *s, const struct event *e)
-{
-    if (strcmp(e->text, "taken") == 0) {
-        note_turn(s, e, RAFT_STORY_SNAPSHOT, event_raft_snapshot_index(e));
-    } else if (strcmp(e->text, "installed") == 0) {
-        note_turn(s, e, RAFT_STORY_INSTALLED, event_raft_snapshot_index(e));
-    }
-}
-
 static void take_state(struct raft_story *s, const struct event *e)
 {
     const int64_t term = event_raft_state_term(e);
     const int64_t led = s->led_terms[e->proc.v];
     if (led != 0 && event_raft_state_state(e) == RAFT_STATE_FOLLOWER) {
-        note_turn(s, e, term > led ? RAFT_STORY_DEPOSED : RAFT_STORY_RESIGNED, term);
+        note_fact(s, e, led);
     }
     s->led_terms[e->proc.v] = 0;
 
@@ -241,7 +384,7 @@ static void take_state(struct raft_story *s, const struct event *e)
         s->led_terms[e->proc.v] = term;
         take_leader(s, e);
     } else if (event_raft_state_state(e) == RAFT_STATE_FOLLOWER) {
-        end_attempts(s, e->proc, RAFT_STORY_FOLLOWED);
+        end_running(s, e->proc, false);
     }
 }
 
@@ -251,7 +394,7 @@ static void take_deaths(struct raft_story *s, const struct site_state *site)
         if (!site->procs[id.v].life.runs) {
             s->have_stood &= ~proc_set_of(id);
             s->led_terms[id.v] = 0;
-            end_attempts(s, id, RAFT_STORY_DIED);
+            end_running(s, id, true);
         }
     }
 }
@@ -265,23 +408,28 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
 
     if (e->kind == EVENT_RAFT_ENTRY && event_raft_entry_term(e) == 0) {
         take_new_log(s, e);
+    } else if (e->kind == EVENT_RAFT_ENTRY) {
+        take_content(s, e);
     }
     raft_logs_take(&s->logs, site, e);
 
-    if (e->kind == EVENT_RAFT_TIMEOUT) {
-        s->ordered |= proc_set_of(e->proc);
-    } else if (e->kind == EVENT_RAFT_ASK) {
-        take_ask(s, e);
-    } else if (e->kind == EVENT_RAFT_VOTE) {
-        take_vote(s, e);
-    } else if (e->kind == EVENT_RAFT_STATE) {
-        take_state(s, e);
-    } else if (e->kind == EVENT_RAFT_TRUNCATED) {
-        take_truncation(s, e);
-    } else if (e->kind == EVENT_RAFT_LOG) {
-        take_commit(s, e);
-    } else if (e->kind == EVENT_RAFT_SNAPSHOT) {
-        take_snapshot(s, e);
+    static void (*const takers[EVENT_COUNT])(struct raft_story *s, const struct event *e) = {
+        [EVENT_RAFT_STANDS] = take_start,
+        [EVENT_RAFT_ASK] = take_request_for_vote,
+        [EVENT_RAFT_VOTE] = take_vote,
+        [EVENT_RAFT_STOOD] = take_end,
+        [EVENT_RAFT_STATE] = take_state,
+        [EVENT_RAFT_HANDOVER] = take_handover,
+        [EVENT_RAFT_CHANGE] = take_change,
+        [EVENT_RAFT_DECLINED] = take_plain,
+        [EVENT_RAFT_SNAPSHOT] = take_snapshot,
+        [EVENT_RAFT_SNAPSHOT_SENT] = take_plain,
+        [EVENT_RAFT_REPAIR] = take_repair,
+        [EVENT_RAFT_CAUGHT_UP] = take_plain,
+        [EVENT_RAFT_TRUNCATED] = take_truncation,
+        [EVENT_RAFT_LOG] = take_commit};
+    if (takers[e->kind] != NULL) {
+        takers[e->kind](s, e);
     }
 }
 

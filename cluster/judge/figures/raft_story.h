@@ -1,55 +1,51 @@
 /* raft_story: a run as a textbook on Raft would tell it: the elections, the writes and reads of its
- * steps or its user, and what became of each log. */
+ * steps or its user, what else the nodes have logged, and what became of each log.
+ *
+ * It takes causes and outcomes from the events that state them. A run up to release 2.0.0 has no
+ * such events, so its elections have no cause, and its pre-votes no winner. */
 #ifndef CLUSTER_JUDGE_FIGURES_RAFT_STORY_H
 #define CLUSTER_JUDGE_FIGURES_RAFT_STORY_H
 
+#include "cluster/judge/figures/raft_fact.h"
 #include "cluster/judge/figures/raft_logs.h"
 #include "cluster/judge/figures/request.h"
 
 /* Further ones are only counted. */
 #define RAFT_STORY_ELECTIONS_MAX   2000
 #define RAFT_STORY_REQUESTS_MAX    1000
-#define RAFT_STORY_LOSSES_MAX      1000
-#define RAFT_STORY_TURNS_MAX       1000
+#define RAFT_STORY_FACTS_MAX       4000
+#define RAFT_STORY_CONTENTS_MAX    2000
 #define RAFT_STORY_OVERWRITTEN_MAX 1000 /* entries of one log */
 
-/* Why a candidate no longer stands in an election. */
-enum raft_story_end {
-    RAFT_STORY_STANDS,
-    RAFT_STORY_STOOD_AGAIN,
-    RAFT_STORY_FOLLOWED, /* it has heard of a leader, or of a later term */
-    RAFT_STORY_DIED
-};
-
-/* One candidate's attempt in one term. Pre-votes that a timer repeats are one attempt. */
+/* One candidate's round of requests. */
 struct raft_story_election {
     int64_t term, at_us;
+    uint32_t facts_before; /* how many the story had when it began */
     struct proc_id candidate;
     bool pre_vote, won;
-    bool ordered; /* a step or an operator made the timer expire */
-    enum raft_story_end end;
+    enum raft_cause cause; /* NONE: the run has not recorded it */
+    bool by_step;          /* or by an operator; not by a timer or a closed connection */
+    bool is_over, died;    /* `died`: its candidate went down while it stood */
+    enum raft_cause end;   /* NONE: the candidate has logged none */
+    uint64_t counted;      /* the votes that had reached it by that end */
     uint64_t asked, answered;
     enum ballot ballots[NODES_MAX + 1]; /* by proc.v, of those who have answered */
     int64_t answered_us[NODES_MAX + 1];
 };
 
-/* The entries that a leader took from a server at one moment. */
-struct raft_story_loss {
-    int64_t at_us, first, last;
-    struct proc_id node;
-    bool to_snapshot;
+enum raft_story_outcome {
+    RAFT_STORY_WON,
+    RAFT_STORY_LOST,
+    RAFT_STORY_OPEN,      /* the candidate could still win when the run ended */
+    RAFT_STORY_UNRECORDED /* a majority granted a pre-vote, in a run that does not say more */
 };
 
-/* Something else that a server has done, and that explains what follows. */
-struct raft_story_turn {
-    enum raft_story_turn_kind {
-        RAFT_STORY_DEPOSED,  /* a leader has met the later term `number` */
-        RAFT_STORY_RESIGNED, /* a leader has stepped down within its term */
-        RAFT_STORY_SNAPSHOT, /* it has taken one, up to the index `number` */
-        RAFT_STORY_INSTALLED /* it has got the leader's */
-    } kind;
-    int64_t at_us, number;
-    struct proc_id node;
+/* Anything else that a server has done. The event is one of raft_fact_words; or a raft_state, by
+ * which a leader steps down; or a raft_truncated, which has no peer if a snapshot did that. */
+struct raft_story_fact {
+    struct event event;
+    int64_t led_term;   /* of a leader that steps down */
+    bool is_superseded; /* the start of a repair whose end is a later fact */
 };
 
 /* What a step `write` or `read` asked, by the step's own account. */
@@ -62,11 +58,11 @@ struct raft_story_asked {
 struct raft_story {
     struct raft_story_election elections[RAFT_STORY_ELECTIONS_MAX];
     struct request requests[RAFT_STORY_REQUESTS_MAX];
-    struct raft_story_loss losses[RAFT_STORY_LOSSES_MAX];
-    struct raft_story_turn turns[RAFT_STORY_TURNS_MAX]; /* only the first */
-    uint32_t elections_n, requests_n, losses_n, turns_n;
+    struct raft_story_fact facts[RAFT_STORY_FACTS_MAX];
+    struct raft_logs_content contents[RAFT_STORY_CONTENTS_MAX]; /* only the first */
+    uint32_t elections_n, requests_n, facts_n, contents_n;
     bool is_cut;         /* a table was full */
-    uint64_t ordered;    /* the nodes that were told to stand, and have not asked yet */
+    uint64_t handed_to;  /* the nodes whose last handover was begun by a step or an operator */
     uint64_t have_stood; /* since their last start */
     int64_t led_terms[NODES_MAX + 1]; /* by proc.v: the term that it leads; 0: none */
 
@@ -90,8 +86,15 @@ void raft_story_match(struct raft_story *s, struct raft_story_asked *asked, uint
 /* Those who voted for the candidate, and itself. */
 uint64_t raft_story_votes(const struct raft_story_election *election);
 uint32_t raft_story_voters(const struct raft_story_election *election);
-/* Whether the candidate could still win when the run ended, before its timer expired. */
-bool raft_story_is_open(const struct raft_story_election *election, const struct topology *t,
-                        int64_t end_us);
+enum raft_story_outcome raft_story_outcome(const struct raft_story_election *election,
+                                           const struct topology *t, int64_t end_us);
+
+/* The rest of a sentence that begins with the name of the fact's node. false: it has none. */
+bool raft_story_tell(const struct topology *t, const struct raft_story_fact *fact,
+                     char ret[RAFT_FACT_LEN]);
+/* What an entry holds, and the raft_change by which it was appended. NULL: that is unknown. */
+const struct raft_logs_content *raft_story_content(const struct raft_story *s, int64_t index,
+                                                   int64_t term);
+const struct event *raft_story_change(const struct raft_story *s, int64_t index, int64_t term);
 
 #endif

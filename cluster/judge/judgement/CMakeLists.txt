@@ -4,6 +4,7 @@ rehome_library(judgement
         exercised_json.c
         judged.c
         ledger_list.c
+        raft_entries.c
         raft_json.c
         raft_steps.c
         recording.c

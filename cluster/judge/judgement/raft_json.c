@@ -1,8 +1,10 @@
 #include "cluster/judge/judgement/raft_json.h"
 
+#include "cluster/judge/judgement/raft_entries.h"
 #include "cluster/judge/judgement/raft_steps.h"
 #include "cluster/judge/text/json_text.h"
 #include "node/base/design.h"
+#include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
@@ -57,12 +59,18 @@ static json_t *election_json(const struct run_figures *f, const json_t *steps,
                                                  why_of(e->ballots[id.v])));
     }
 
-    json_t *won = raft_story_is_open(e, t, f->end_us) ? json_null() : json_boolean(e->won);
-    return json_pack("{s:I, s:s, s:o, s:o, s:o, s:o, s:o, s:s}", "term", (json_int_t)e->term,
-                     "candidate", topology_name(t, e->candidate), "won", won, "votes",
-                     names_json(t, votes), "refused", refused, "silent",
-                     names_json(t, e->asked & ~e->answered), "step", step_json(steps, e->at_us),
-                     "by", raft_steps_caused(steps, e) ? "step" : "timer");
+    const enum raft_story_outcome outcome = raft_story_outcome(e, t, f->end_us);
+    const bool is_decided = outcome == RAFT_STORY_WON || outcome == RAFT_STORY_LOST;
+    const char *by = e->by_step ? "step" : "timer";
+    return json_pack("{s:I, s:s, s:o?, s:o, s:o, s:o, s:o, s:s?, s:s?, s:s?, s:o?, s:I}", "term",
+                     (json_int_t)e->term, "candidate", topology_name(t, e->candidate), "won",
+                     is_decided ? json_boolean(e->won) : NULL, "votes", names_json(t, votes),
+                     "refused", refused, "silent", names_json(t, e->asked & ~e->answered & ~votes),
+                     "step", step_json(steps, e->at_us), "by",
+                     e->cause != RAFT_CAUSE_NONE ? by : NULL, "cause", raft_cause_text(e->cause),
+                     "ended", e->died ? "down" : raft_cause_text(e->end), "counted",
+                     e->end != RAFT_CAUSE_NONE ? names_json(t, e->counted) : NULL, "at_us",
+                     (json_int_t)e->at_us);
 }
 
 static json_t *elections_json(const struct run_figures *f, const json_t *steps, bool pre_vote)
@@ -96,6 +104,112 @@ static json_t *operation_json(const struct topology *t, const struct request *r)
                      "value", json_text_of(has_value ? r->value : NULL), "stale", r->stale_us >= 0,
                      "index", succeeded ? json_integer(r->index) : NULL);
 }
+
+/* -- Other facts. -- */
+
+/* The word that the event has logged. A refusal has a reason in its place. */
+static json_t *logged_json(const char *kind, const struct event *e)
+{
+    if (e->reason != REASON_NONE) {
+        return json_pack("{s:s, s:s, s:o}", "kind", kind, "what", "refused", "why",
+                         json_text_of(e->text));
+    }
+    return json_pack("{s:s, s:o}", "kind", kind, "what", json_text_of(e->text));
+}
+
+/* A number that is 0 does not apply. */
+static json_t *with_number(json_t *object, const char *key, int64_t number)
+{
+    if (number != 0) {
+        json_object_set_new(object, key, json_integer(number));
+    }
+    return object;
+}
+
+static json_t *fact_of(const char *kind, const char *what)
+{
+    return json_pack("{s:s, s:o}", "kind", kind, "what", json_text_of(what));
+}
+
+static json_t *fact_details(const struct raft_story_fact *fact)
+{
+    const struct event *e = &fact->event;
+    json_t *one = NULL;
+
+    switch ((int)e->kind) {
+    case EVENT_RAFT_HANDOVER:
+        return with_number(logged_json("handover", e), "term", event_raft_handover_term(e));
+    case EVENT_RAFT_CHANGE:
+        one = with_number(logged_json("change", e), "index", event_raft_change_index(e));
+        json_object_set_new(one, "to",
+                            json_string(raft_cause_change_text(event_raft_change_becomes(e))));
+        return with_number(one, "term", e->epoch);
+    case EVENT_RAFT_SNAPSHOT:
+        return with_number(fact_of("snapshot", e->text), "index", event_raft_snapshot_index(e));
+    case EVENT_RAFT_SNAPSHOT_SENT:
+        return with_number(fact_of("snapshot", "sent"), "index", event_raft_snapshot_sent_index(e));
+    case EVENT_RAFT_REPAIR:
+        one = with_number(fact_of("repair", e->text), "index", event_raft_repair_index(e));
+        return with_number(one, "refusals", event_raft_repair_refusals(e));
+    case EVENT_RAFT_CAUGHT_UP:
+        one = with_number(fact_of("catch_up", "done"), "entries", event_raft_caught_up_entries(e));
+        json_object_set_new(one, "took_us", json_integer(event_raft_caught_up_took(e)));
+        return one;
+    case EVENT_RAFT_STATE:
+        one = fact_of("step_down",
+                      event_raft_state_term(e) == fact->led_term ? "no_majority" : "later_term");
+        return with_number(one, "term", event_raft_state_term(e));
+    case EVENT_RAFT_TRUNCATED:
+        one = fact_of("loss", proc_id_some(e->peer) ? "log" : "snapshot");
+        return with_number(with_number(one, "index", event_raft_truncated_index(e)), "entries",
+                           event_raft_truncated_entries(e));
+    default:
+        return json_pack("{s:s, s:s, s:o}", "kind", "declined", "what", "refused", "why",
+                         json_text_of(e->text));
+    }
+}
+
+static json_t *facts_json(const struct run_figures *f, const json_t *steps)
+{
+    const struct topology *t = f->effects.state.topology;
+    json_t *list = json_array();
+
+    for (uint32_t i = 0; i < f->story->facts_n; i++) {
+        const struct raft_story_fact *fact = &f->story->facts[i];
+        const struct event *e = &fact->event;
+        char text[RAFT_FACT_LEN];
+        if (!raft_story_tell(t, fact, text)) {
+            continue;
+        }
+
+        json_t *one = json_pack("{s:o, s:I, s:s, s:s*, s:o}", "step", step_json(steps, e->at.us),
+                                "at_us", (json_int_t)e->at.us, "node", topology_name(t, e->proc),
+                                "peer", proc_id_some(e->peer) ? topology_name(t, e->peer) : NULL,
+                                "text", json_text_of(text));
+        json_object_update_new(one, fact_details(fact));
+        json_array_append_new(list, one);
+    }
+    return list;
+}
+
+static json_t *steps_json(const json_t *steps)
+{
+    const json_t *played = raft_steps_played(steps);
+    json_t *list = json_array();
+
+    for (size_t i = 0; i < json_array_size(played); i++) {
+        const json_t *step = json_array_get(played, i);
+        if (raft_steps_number(step) > 0) {
+            json_array_append_new(list,
+                                  json_pack("{s:I, s:O?, s:O?}", "step", raft_steps_number(step),
+                                            "text", json_object_get(step, "text"), "result",
+                                            json_object_get(step, "result")));
+        }
+    }
+    return list;
+}
+
+/* -- Logs. -- */
 
 const char *raft_json_state(const struct run_figures *f, struct proc_id node)
 {
@@ -134,10 +248,11 @@ static json_t *log_json(const struct run_figures *f, struct proc_id node)
         json_array_append_new(overwritten, json_integer(lost->indexes[i]));
     }
 
-    return json_pack("{s:s, s:s, s:I, s:I, s:o, s:I, s:o}", "node",
+    return json_pack("{s:s, s:s, s:I, s:I, s:o, s:I, s:o, s:I}", "node",
                      topology_name(site->topology, node), "state", raft_json_state(f, node), "term",
                      (json_int_t)raft->term, "first", (json_int_t)first, "terms", terms, "commit",
-                     (json_int_t)max(raft->committed, 0), "overwritten", overwritten);
+                     (json_int_t)max(raft->committed, 0), "overwritten", overwritten, "stored",
+                     (json_int_t)max(raft->stored, 0));
 }
 
 json_t *raft_json(const struct run_figures *f, const json_t *steps)
@@ -160,7 +275,9 @@ json_t *raft_json(const struct run_figures *f, const json_t *steps)
         json_array_append_new(logs, log_json(f, id));
     }
 
-    return json_pack("{s:o, s:o, s:o, s:o, s:b}", "elections", elections_json(f, steps, false),
-                     "pre_votes", elections_json(f, steps, true), "operations", operations, "logs",
-                     logs, "complete", !s->is_cut);
+    return json_pack("{s:o, s:o, s:o, s:o, s:o, s:o, s:o, s:b}", "elections",
+                     elections_json(f, steps, false), "pre_votes", elections_json(f, steps, true),
+                     "operations", operations, "logs", logs, "entries", raft_entries_json(f),
+                     "facts", facts_json(f, steps), "steps", steps_json(steps), "complete",
+                     !s->is_cut);
 }

@@ -32,12 +32,6 @@ json_int_t raft_steps_number(const json_t *step_or_null)
     return json_integer_value(json_object_get(step_or_null, "number"));
 }
 
-bool raft_steps_caused(const json_t *steps, const struct raft_story_election *election)
-{
-    const json_t *from = json_object_get(raft_steps_at(steps, election->at_us), "hands_over_us");
-    return election->ordered || (from != NULL && election->at_us >= json_integer_value(from));
-}
-
 static bool is_set(const json_t *one, const char *key)
 {
     return json_is_true(json_object_get(one, key));

@@ -1,8 +1,8 @@
-/* raft_steps: the steps of an exercise as its run has stored them, and what each has caused.
+/* raft_steps: the steps of an exercise as its run has stored them.
  *
  * `steps` is the object of runfile_steps, or NULL. Its list "played" has the "phase", the "number"
  * under `when`, the "text" and the time "at_us" of each step. A step lasts until the next
- * begins. One whose result no other row tells has a sentence, "result". */
+ * begins. If the runner itself knows its outcome, it has that as a sentence, "result". */
 #ifndef CLUSTER_JUDGE_JUDGEMENT_RAFT_STEPS_H
 #define CLUSTER_JUDGE_JUDGEMENT_RAFT_STEPS_H
 
@@ -17,9 +17,6 @@ const json_t *raft_steps_at(const json_t *steps, int64_t at_us);
 int64_t raft_steps_began_us(const json_t *step);
 /* Its number under `when`, from 1; 0 for a step of another phase, or for NULL. */
 json_int_t raft_steps_number(const json_t *step_or_null);
-/* Whether a step made the candidate stand, by `time_out` or by a handover, and not its own
- * timer. */
-bool raft_steps_caused(const json_t *steps, const struct raft_story_election *election);
 /* Give the story a request for each step `write` and `read`, also if no node has logged it. */
 void raft_steps_take_requests(struct run_figures *f, const json_t *steps);
 

@@ -22,11 +22,9 @@ static bool describe_state(const struct raft_words *w, const struct topology *t,
     }
 
     const int64_t previous = w->state[e->proc.v];
-    if (previous == RAFT_STATE_LEADER && term == w->term[e->proc.v]) {
-        return WRITE("steps down: it has lost contact with the majority");
-    }
     if (previous == RAFT_STATE_LEADER) {
-        return WRITE("steps down: it has seen term %lld", term);
+        raft_fact_step_down(w->term[e->proc.v], term, ret);
+        return true;
     }
     if (previous == RAFT_STATE_UNAVAILABLE) {
         return WRITE("starts as a follower in term %lld", term);
@@ -93,6 +91,13 @@ const enum event_kind raft_words_kinds[] = {EVENT_FAULT,
                                             EVENT_RAFT_MEMBERS,
                                             EVENT_RAFT_ERA,
                                             EVENT_RAFT_TIMEOUT,
+                                            EVENT_RAFT_STANDS,
+                                            EVENT_RAFT_STOOD,
+                                            EVENT_RAFT_HANDOVER,
+                                            EVENT_RAFT_CHANGE,
+                                            EVENT_RAFT_DECLINED,
+                                            EVENT_RAFT_SNAPSHOT_SENT,
+                                            EVENT_RAFT_REPAIR,
                                             EVENT_FORWARD_ANSWERED,
                                             EVENT_FORWARD_READ_ANSWERED,
                                             EVENT_LEASE_LOST,
@@ -122,19 +127,12 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
                      (long long)event_raft_serving_applied(e));
     case EVENT_RAFT_PROGRESS:
         return describe_progress(e, peer, ret);
-    case EVENT_RAFT_CAUGHT_UP:
-        return WRITE("has brought %s up to date: %lld entries in %lld ms", peer,
-                     (long long)event_raft_caught_up_entries(e),
-                     (long long)event_raft_caught_up_took(e) / 1000);
     case EVENT_RAFT_TRUNCATED: {
         const long long entries = event_raft_truncated_entries(e);
         return WRITE("drops %lld uncommitted %s from index %lld on, as %s has others", entries,
                      plural_of((uint64_t)entries, "entry", "entries"),
                      (long long)event_raft_truncated_index(e), peer);
     }
-    case EVENT_RAFT_SNAPSHOT:
-        return WRITE("has %s a snapshot of the state at entry %lld", e->text,
-                     (long long)event_raft_snapshot_index(e));
     case EVENT_RAFT_MEMBERS:
         return WRITE("holds entry %u: voters %s; standbys %s", e->epoch,
                      members_names(t, event_raft_members_voters(e), voters),
@@ -151,7 +149,7 @@ static bool describe(const struct raft_words *w, const struct topology *t, const
         return WRITE("loses its lease, and %s",
                      topology_has_islands(t) ? "goes on without a quorum" : "accepts nothing new");
     default:
-        return false;
+        return raft_fact_words(t, e, ret);
     }
 }
 
@@ -224,6 +222,16 @@ static const char *tampering_of(const struct event *e)
     return event_raft_tampered_due_in(e) != 0 ? "delayed" : "dropped";
 }
 
+/* The view has room for few sentences of one moment, and another one says as much. */
+static bool is_implied(const struct event *e)
+{
+    if (e->kind != EVENT_RAFT_STOOD) {
+        return e->kind == EVENT_RAFT_STANDS && raft_cause_of(e) == RAFT_CAUSE_ORDER;
+    }
+    return raft_cause_of(e) == RAFT_CAUSE_STOOD_AGAIN ||
+           (raft_cause_of(e) == RAFT_CAUSE_WON && e->epoch == 0);
+}
+
 enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct topology *t,
                                            const struct event *e, char ret[RAFT_WORDS_SENTENCE_LEN])
 {
@@ -232,6 +240,10 @@ enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct to
         return RAFT_WORDS_NEWS;
     }
     if (topology_proc_of(t, e->proc) == NULL || event_is_fault(e)) {
+        return RAFT_WORDS_NONE;
+    }
+
+    if (is_implied(e)) {
         return RAFT_WORDS_NONE;
     }
 
@@ -250,7 +262,8 @@ enum raft_words_weight raft_words_sentence(struct raft_words *w, const struct to
 
     /* A new leader probes and pipelines to every follower, which would bury its election. */
     const bool is_routine =
-        e->kind == EVENT_RAFT_PROGRESS && event_raft_progress_served(e) != PROGRESS_SNAPSHOT;
+        (e->kind == EVENT_RAFT_PROGRESS && event_raft_progress_served(e) != PROGRESS_SNAPSHOT) ||
+        (e->kind == EVENT_RAFT_REPAIR && raft_cause_of(e) == RAFT_CAUSE_BEGUN);
     enum raft_words_weight weight = is_routine ? RAFT_WORDS_DETAIL : RAFT_WORDS_NEWS;
     if (!raft_words_describe(w, t, e, words)) {
         weight = describe_detail(w, t, e, words) ? RAFT_WORDS_DETAIL : RAFT_WORDS_NONE;

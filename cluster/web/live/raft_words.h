@@ -2,10 +2,9 @@
 #ifndef CLUSTER_WEB_LIVE_RAFT_WORDS_H
 #define CLUSTER_WEB_LIVE_RAFT_WORDS_H
 
-#include "node/base/event.h"
-#include "node/base/members.h"
+#include "cluster/judge/figures/raft_fact.h"
 
-#define RAFT_WORDS_LEN (3 * MEMBERS_NAMES_LEN)
+#define RAFT_WORDS_LEN RAFT_FACT_LEN
 
 #define RAFT_WORDS_SENTENCE_LEN (NAME_LEN + RAFT_WORDS_LEN)
 

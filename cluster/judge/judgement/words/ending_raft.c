@@ -1,5 +1,6 @@
 #include "cluster/judge/judgement/words/ending_raft.h"
 
+#include "cluster/judge/judgement/raft_entries.h"
 #include "cluster/judge/judgement/raft_json.h"
 #include "cluster/judge/judgement/raft_steps.h"
 #include "cluster/judge/text/json_text.h"
@@ -87,7 +88,7 @@ static void add_refusals(json_t *rows, const struct topology *t,
 {
     for (enum ballot ballot = BALLOT_GRANTED + 1; ballot < BALLOT_COUNT; ballot++) {
         uint64_t nodes = 0;
-        PROC_SET_EACH (id, e->answered) {
+        PROC_SET_EACH (id, e->answered & ~raft_story_votes(e)) {
             nodes |= e->ballots[id.v] == ballot ? proc_set_of(id) : 0;
         }
         if (nodes == 0) {
@@ -104,9 +105,10 @@ static void add_refusals(json_t *rows, const struct topology *t,
 
 static void add_silent(json_t *rows, const struct topology *t, const struct raft_story_election *e)
 {
-    if ((e->asked & ~e->answered) != 0) {
+    const uint64_t silent = e->asked & ~e->answered & ~raft_story_votes(e);
+    if (silent != 0) {
         json_t *text = json_string("  no answer from ");
-        add_names(text, t, e->asked & ~e->answered);
+        add_names(text, t, silent);
         add_row(rows, json_string(""), text);
     }
 }
@@ -118,10 +120,19 @@ static void add_latecomers(const struct telling *telling, const struct raft_stor
     }
 }
 
+static bool has_majority(const struct raft_story_election *e)
+{
+    return 2 * members_count(raft_story_votes(e)) > raft_story_voters(e);
+}
+
 static bool is_repetition(const struct raft_story_election *a, const struct raft_story_election *b)
 {
-    if (a->won || b->won || a->ordered || b->ordered || a->pre_vote != b->pre_vote ||
-        a->answered != b->answered) {
+    if (a->won || b->won || a->by_step || b->by_step || a->cause != b->cause ||
+        a->pre_vote != b->pre_vote || a->asked != b->asked || a->answered != b->answered ||
+        a->counted != b->counted) {
+        return false;
+    }
+    if (has_majority(a) && (a->end != b->end || a->died != b->died)) {
         return false;
     }
 
@@ -134,13 +145,14 @@ static bool is_repetition(const struct raft_story_election *a, const struct raft
 }
 
 /* A server that cannot win stands again and again. Mark its next attempts that went the same way as
- * told, and return the term of the last. */
-static int64_t join_repetitions(const struct telling *telling, uint32_t first, bool *told)
+ * told, and return the last. */
+static const struct raft_story_election *join_repetitions(const struct telling *telling,
+                                                          uint32_t first, bool *told)
 {
     const struct raft_story *s = telling->f->story;
     const struct topology *t = telling->f->effects.state.topology;
     const struct raft_story_election *e = &s->elections[first];
-    int64_t term = e->term;
+    const struct raft_story_election *last = e;
 
     for (uint32_t i = first + 1; i < s->elections_n; i++) {
         const struct raft_story_election *next = &s->elections[i];
@@ -148,98 +160,104 @@ static int64_t join_repetitions(const struct telling *telling, uint32_t first, b
             continue;
         }
         if (!is_repetition(e, next) || !is_within(telling, next->at_us) ||
-            raft_story_is_open(next, t, telling->f->end_us)) {
+            raft_story_outcome(next, t, telling->f->end_us) != RAFT_STORY_LOST) {
             break;
         }
         told[i] = true;
-        term = next->term;
+        last = next;
     }
-    return term;
+    return last;
 }
 
 /* Why a candidate loses although a majority has voted for it. */
-static const char *why_in_vain(enum raft_story_end end)
+static void add_why_in_vain(json_t *rows, const struct raft_story_election *e)
 {
-    switch (end) {
-    case RAFT_STORY_STANDS:
-        return "too few of them reach it";
-    case RAFT_STORY_STOOD_AGAIN:
-        return "too few of them reach it before it stands again";
-    case RAFT_STORY_FOLLOWED:
-        return "too few of them reach it before it hears of a leader or a later term";
-    case RAFT_STORY_DIED:
-        return "too few of them reach it before it goes down";
+    const char *why = e->died ? "goes down" : raft_fact_why_loses(e->end);
+    json_t *text = json_string("  but too few of them reach it");
+    if (why != NULL) {
+        json_text_add(text, " before it %s", why);
     }
-    UNREACHABLE("every end is listed");
+    add_row(rows, json_string(""), text);
+}
+
+static void add_outcome(json_t *text, enum raft_story_outcome outcome, bool pre_vote)
+{
+    if (outcome == RAFT_STORY_OPEN) {
+        json_text_add(text, " still stands%s", pre_vote ? " in the pre-vote" : "");
+    } else if (outcome == RAFT_STORY_UNRECORDED) {
+        json_text_add(text, " holds a pre-vote");
+    } else {
+        json_text_add(text, " %s%s", outcome == RAFT_STORY_WON ? "wins" : "loses",
+                      pre_vote ? " the pre-vote" : "");
+    }
 }
 
 static void add_election(const struct telling *telling, const struct raft_story_election *e,
-                         int64_t last_term)
+                         const struct raft_story_election *last)
 {
     const struct topology *t = telling->f->effects.state.topology;
     const uint64_t votes = raft_story_votes(e);
-    const bool repeats = last_term != e->term;
-    const bool is_open = raft_story_is_open(e, t, telling->f->end_us);
+    const enum raft_story_outcome outcome = raft_story_outcome(e, t, telling->f->end_us);
     json_t *rows = telling->rows;
 
-    json_t *label = json_sprintf("%s %lld", repeats ? "terms" : "term", (long long)e->term);
-    if (repeats) {
-        json_text_add(label, "-%lld", (long long)last_term);
+    json_t *label =
+        json_sprintf("%s %lld", last->term != e->term ? "terms" : "term", (long long)e->term);
+    if (last->term != e->term) {
+        json_text_add(label, "-%lld", (long long)last->term);
     }
 
-    const char *verb = e->won ? "wins" : "loses";
     json_t *text = json_string(topology_name(t, e->candidate));
-    if (is_open) {
-        json_text_add(text, " still stands%s", e->pre_vote ? " in the pre-vote" : "");
-    } else {
-        json_text_add(text, " %s%s%s", verb, e->pre_vote ? " the pre-vote" : "",
-                      repeats ? " each time" : "");
-    }
+    add_outcome(text, outcome, e->pre_vote);
+    json_text_add(text, "%s", last != e ? " each time" : "");
     add_row(rows, label, text);
 
-    if (repeats && is_hopeless(e)) {
+    if (last != e && is_hopeless(e)) {
         json_text_add(text, ", as it reaches no majority");
     } else {
         json_text_add(text, " with %u of %u votes: ", members_count(votes), raft_story_voters(e));
         add_names(text, t, votes);
-        if (!e->won && !is_open && 2 * members_count(votes) > raft_story_voters(e)) {
-            add_row(rows, json_string(""), json_sprintf("  but %s", why_in_vain(e->end)));
+        if (outcome == RAFT_STORY_LOST && has_majority(e)) {
+            add_why_in_vain(rows, e);
         }
         add_refusals(rows, t, e);
         add_latecomers(telling, e);
     }
 
-    if (!raft_steps_caused(telling->steps, e)) {
-        json_text_add(text, " (by its timer)");
+    /* The row of the step says that it is an order. */
+    const char *why = raft_fact_why_stands(e->cause);
+    if (why != NULL && e->cause != RAFT_CAUSE_ORDER) {
+        json_text_add(text, " (%s)", why);
     }
     add_silent(rows, t, e);
 }
 
-/* -- Leaders that step down, and snapshots. -- */
+/* -- Other facts. -- */
 
-static json_t *turn_text(const struct raft_story_turn *turn)
+static bool has_row(const json_t *rows, const char *label, const char *text)
 {
-    const long long number = turn->number;
-    switch (turn->kind) {
-    case RAFT_STORY_DEPOSED:
-        return json_sprintf("steps down, as it meets term %lld", number);
-    case RAFT_STORY_RESIGNED:
-        return json_string("steps down");
-    case RAFT_STORY_SNAPSHOT:
-        return json_sprintf("takes a snapshot up to entry %lld", number);
-    case RAFT_STORY_INSTALLED:
-        return json_sprintf("installs the leader's snapshot up to entry %lld", number);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        if (strcmp(json_text_at(row, "label"), label) == 0 &&
+            strcmp(json_text_at(row, "text"), text) == 0) {
+            return true;
+        }
     }
-    UNREACHABLE("every turn is listed");
+    return false;
 }
 
-static void add_turns(const struct telling *telling, int64_t from_us, int64_t until_us)
+/* A step may ask for a change many times, so each refusal has only one row under it. */
+static void add_facts(const struct telling *telling, uint32_t from, uint32_t until)
 {
     const struct topology *t = telling->f->effects.state.topology;
-    const struct raft_story *s = telling->f->story;
-    for (const struct raft_story_turn *turn = s->turns; turn < s->turns + s->turns_n; turn++) {
-        if (turn->at_us >= from_us && turn->at_us < until_us) {
-            add_row(telling->rows, json_string(topology_name(t, turn->node)), turn_text(turn));
+    for (uint32_t i = from; i < until; i++) {
+        const struct raft_story_fact *fact = &telling->f->story->facts[i];
+        const struct event *e = &fact->event;
+        const char *node = topology_name(t, e->proc);
+        char text[RAFT_FACT_LEN];
+
+        if (is_within(telling, e->at.us) && raft_story_tell(t, fact, text) &&
+            (e->reason == REASON_NONE || !has_row(telling->rows, node, text))) {
+            add_row(telling->rows, json_string(node), json_text_of(text));
         }
     }
 }
@@ -348,22 +366,12 @@ static void add_overwritten(json_t *text, const struct raft_story_overwritten *o
     }
 }
 
-static void add_losses(const struct telling *telling, int64_t from_us, int64_t until_us)
+static void add_unstored(json_t *text, int64_t first, int64_t last)
 {
-    const struct topology *t = telling->f->effects.state.topology;
-    const struct raft_story *s = telling->f->story;
-    for (const struct raft_story_loss *l = s->losses; l < s->losses + s->losses_n; l++) {
-        if (l->at_us < from_us || l->at_us >= until_us) {
-            continue;
-        }
-
-        json_t *text = json_sprintf("loses %s %lld", l->first == l->last ? "entry" : "entries",
-                                    (long long)l->first);
-        if (l->last > l->first) {
-            json_text_add(text, "-%lld", (long long)l->last);
-        }
-        json_text_add(text, " to the leader's %s", l->to_snapshot ? "snapshot" : "log");
-        add_row(telling->rows, json_string(topology_name(t, l->node)), text);
+    if (first == last) {
+        json_text_add(text, ", entry %lld not on disk", (long long)first);
+    } else if (first < last) {
+        json_text_add(text, ", entries %lld-%lld not on disk", (long long)first, (long long)last);
     }
 }
 
@@ -373,26 +381,102 @@ static json_t *log_rows(const struct run_figures *f)
     json_t *rows = json_array();
 
     PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+        const struct raft_logs_terms *log = &f->story->logs.nodes[id.v].log;
+        const int64_t stored = f->effects.state.procs[id.v].raft.stored;
         json_t *text = json_string("");
-        add_terms(text, &f->story->logs.nodes[id.v].log);
+        add_terms(text, log);
         json_text_add(text, " commit %lld",
                       (long long)max(f->effects.state.procs[id.v].raft.committed, 0));
         add_overwritten(text, &f->story->overwritten[id.v]);
+        add_unstored(text, max(max(stored + 1, log->first), 1), raft_logs_last(log));
 
         add_row(rows, json_sprintf("%s %s", topology_name(t, id), raft_json_state(f, id)), text);
     }
     return rows;
 }
 
+/* -- Entries. -- */
+
+static json_int_t number_at(const json_t *entry, const char *key)
+{
+    return json_integer_value(json_object_get(entry, key));
+}
+
+static bool is_same_at(const json_t *a, const json_t *b, const char *key)
+{
+    return json_equal(json_object_get(a, key), json_object_get(b, key));
+}
+
+/* How many entries in a row, from `first` on, differ only in what they write. */
+static size_t count_alike(const json_t *entries, size_t first)
+{
+    const json_t *a = json_array_get(entries, first);
+    size_t n = 1;
+    for (; first + n < json_array_size(entries); n++) {
+        const json_t *b = json_array_get(entries, first + n);
+        if (number_at(b, "index") != number_at(a, "index") + (json_int_t)n ||
+            !is_same_at(a, b, "term") || !is_same_at(a, b, "kind") ||
+            !is_same_at(a, b, "on_disk") || !is_same_at(a, b, "not_on_disk") ||
+            !is_same_at(a, b, "in_snapshot")) {
+            break;
+        }
+    }
+    return n;
+}
+
+static void add_holders(json_t *text, const char *where, const json_t *names)
+{
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        json_text_add(text, "%s%s", i == 0 ? where : ", ",
+                      json_string_value(json_array_get(names, i)));
+    }
+}
+
+/* One row for `n` entries, of which this is the first. */
+static void add_entries(json_t *rows, const json_t *entry, size_t n)
+{
+    const long long index = number_at(entry, "index");
+    const char *what = json_text_at(entry, "text");
+    json_t *label = json_sprintf("%lld", index);
+    json_t *text = json_sprintf("term %lld, ", (long long)number_at(entry, "term"));
+
+    if (n > 1) {
+        json_text_add(label, "-%lld", index + (long long)n - 1);
+        what = strcmp(json_text_at(entry, "kind"), "write") == 0 ? "writes"
+                                                                 : json_text_at(entry, "kind");
+    }
+    json_text_add(text, "%s", what[0] != '\0' ? what : "content not recorded");
+    add_holders(text, "; on disk at ", json_object_get(entry, "on_disk"));
+    add_holders(text, "; not on disk at ", json_object_get(entry, "not_on_disk"));
+    add_holders(text, "; in the snapshot of ", json_object_get(entry, "in_snapshot"));
+    add_row(rows, label, text);
+}
+
+static json_t *entry_rows(const struct run_figures *f)
+{
+    json_t *entries = raft_entries_json(f);
+    json_t *rows = json_array();
+
+    for (size_t i = 0; i < json_array_size(entries);) {
+        const size_t alike = count_alike(entries, i);
+        const bool is_empty =
+            strcmp(json_text_at(json_array_get(entries, i), "kind"), "empty") == 0;
+        const size_t n = is_empty || alike > SPELT_OUT_MAX ? alike : 1;
+        add_entries(rows, json_array_get(entries, i), n);
+        i += n;
+    }
+    json_decref(entries);
+    return rows;
+}
+
 /* -- The parts. -- */
 
-/* With `amid_turns`, each election follows the turns and losses that came before it. Returns the
- * time from which those are still to be told. */
-static int64_t add_elections(const struct telling *telling, bool amid_turns)
+/* With `amid_facts`, the other facts stand between the elections, in their order. */
+static void add_elections(const struct telling *telling, bool amid_facts)
 {
     const struct raft_story *s = telling->f->story;
     bool told[RAFT_STORY_ELECTIONS_MAX] = {false};
-    int64_t from_us = telling->from_us;
+    uint32_t facts_told = 0;
 
     for (uint32_t i = 0; i < s->elections_n; i++) {
         const struct raft_story_election *e = &s->elections[i];
@@ -400,14 +484,30 @@ static int64_t add_elections(const struct telling *telling, bool amid_turns)
             continue;
         }
 
-        if (amid_turns) {
-            add_turns(telling, from_us, e->at_us);
-            add_losses(telling, from_us, e->at_us);
-            from_us = e->at_us;
+        if (amid_facts) {
+            add_facts(telling, facts_told, e->facts_before);
+            facts_told = e->facts_before;
         }
         add_election(telling, e, join_repetitions(telling, i, told));
     }
-    return from_us;
+
+    if (amid_facts) {
+        add_facts(telling, facts_told, s->facts_n);
+    }
+}
+
+/* The runner passes on a node's refusal as its result, and the node has logged it too. */
+static bool repeats_refusal(const struct telling *stretch, const char *result)
+{
+    const struct raft_story *s = stretch->f->story;
+    for (uint32_t i = 0; i < s->facts_n; i++) {
+        const struct event *e = &s->facts[i].event;
+        if (e->kind == EVENT_RAFT_CHANGE && e->reason != REASON_NONE &&
+            is_within(stretch, e->at.us) && strstr(result, e->text) != NULL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
@@ -415,10 +515,8 @@ static int64_t add_elections(const struct telling *telling, bool amid_turns)
 static void add_step(json_t *rows, struct telling stretch, const json_t *step_or_null)
 {
     stretch.rows = json_array();
-    const int64_t rest_us = add_elections(&stretch, true);
-    add_turns(&stretch, rest_us, stretch.until_us);
+    add_elections(&stretch, true);
     add_requests(&stretch);
-    add_losses(&stretch, rest_us, stretch.until_us);
 
     const json_int_t number = raft_steps_number(step_or_null);
     const char *text = json_text_at(step_or_null, "text");
@@ -443,7 +541,7 @@ static void add_step(json_t *rows, struct telling stretch, const json_t *step_or
     json_decref(stretch.rows);
 
     const char *result = json_text_at(step_or_null, "result");
-    if (number > 0 && result[0] != '\0') {
+    if (number > 0 && result[0] != '\0' && !repeats_refusal(&stretch, result)) {
         add_row(rows, json_string(""), json_sprintf("  %s", result));
     }
 }
@@ -469,7 +567,7 @@ static json_t *step_rows(const struct telling *whole)
 static void add_lists(json_t *parts, struct telling whole)
 {
     whole.rows = json_array();
-    (void)add_elections(&whole, false);
+    add_elections(&whole, false);
     if (json_array_size(whole.rows) == 0) {
         add_row(whole.rows, json_string(""), json_string("nobody stood"));
     }
@@ -498,5 +596,6 @@ json_t *ending_raft_json(const struct run_figures *f, const json_t *steps)
     add_part(parts,
              "Logs at the end (the term of each entry; a new leader adds one or two empty ones)",
              log_rows(f));
+    add_part(parts, "Entries", entry_rows(f));
     return parts;
 }

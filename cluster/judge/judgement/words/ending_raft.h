@@ -1,5 +1,6 @@
 /* ending_raft: the ending of a run in a cluster that has only Raft, in words: what each step
- * caused, and the logs at the end. A run without steps lists its elections and its requests. */
+ * caused, and the logs and entries at the end. A run without steps lists its elections and
+ * its requests. */
 #ifndef CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_RAFT_H
 #define CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_RAFT_H
 
