@@ -1,6 +1,5 @@
 #include "cluster/chaos/runner/scenario_step.h"
 
-#include "cluster/chaos/runner/scenario_break.h"
 #include "cluster/chaos/scenario/scenario_compile.h"
 #include "cluster/sim/sim_topology.h"
 #include "cluster/terminal/outcome.h"
@@ -133,6 +132,8 @@ TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
     sim_topology_default(40, "lab", &size);
     assert_int_equal(sim_topology_make(&size, &cluster.topology), ERR_OK);
 
+    cluster.topology.traffic.agent_calls_mps = 0; /* or the first cut would wait for a call */
+
     for (int64_t making_us = 0; making_us <= 3 * SECOND; making_us += SECOND / 2) {
         struct fake f = {.making_us = making_us};
         const struct scenario_step_ops ops = {.context = &f,
@@ -144,9 +145,11 @@ TEST(test_scenario_step__a_slow_machine_shortens_no_cut_of_a_flap)
                                               .undo = undo_after_a_second};
         struct scenario_step_state st = {
             .ops = &ops, .cluster = &cluster, .cluster_status = &status, .scenario = &scenario};
-        const struct scenario_step step = {.sides = "pga / sub1", .count = 3};
+        struct scenario_step step = {
+            .step = SCENARIO_FLAP, .within = SCENARIO_TIME_S(6), .sides = "pga / sub1", .count = 3};
+        scenario_compile_step(&scenario, &cluster.topology, &step);
 
-        assert_int_equal(scenario_break_flap(&st, &step, duration_ms(6000)), OUTCOME_DONE);
+        assert_int_equal(scenario_step_run(&st, &step), OUTCOME_DONE);
         assert_int_equal(f.healed, 3);
         assert_int_equal(f.now_us, 6 * SECOND + 3 * making_us);
     }
