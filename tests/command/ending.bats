@@ -334,12 +334,12 @@ only_live_1() {
     "$REHOME" sim --scenario ./lesson.yaml --json | jq_true '.verdict == "pass"'
 }
 
-@test "the file of a chaos run may skip faults as the run may, until it is renamed" {
+@test "the file of a chaos run may skip faults as the run may, while it says that it is drawn" {
     "$REHOME" chaos --backend sim --topology small --seed 2 --duration 20s --rate 60 --print | sed '/step: faults/s/15s/1ms/' >mine.yaml
     run -0 play --seed 2
     jq_true '.faults_left_out > 0' <"my run/verdict.json"
 
-    sed -i 's/^name: chaos/name: mine/' mine.yaml
+    sed -i 's/^drawn: true/drawn: false/' mine.yaml
     run -3 play --seed 2
     [[ "$output" == *"SKIPPED: "* ]]
 }

@@ -55,19 +55,19 @@ refused() {
 }
 
 # bats test_tags=computes
-@test "exercise: a change of the members is committed before the next step, or the run does not pass" {
+@test "exercise: a change of the members is committed before the next step, or the answer says why not" {
     file 'servers: 5' 'when:' '  - {step: remove, target: S5}' '  - {step: remove, target: S4}' '  - {step: break, target: S1}' \
         '  - {step: break, target: S2}' '  - {step: time_out, target: S3}' '  - {step: write, target: S3, value: 5}'
     passes
     jq_true '.raft | (.elections[-1] | .votes == ["S3"] and .won == false) and .operations[0].outcome == "refused"' <<<"$output"
 
     file 'servers: 3' 'when: [{step: cut, sides: S1 / rest}, {step: break, target: S2}, {step: remove, target: S3}]'
-    run -3 play
-    [[ "$output" == *"the change of S3 is not committed"*"Change that step"* ]]
+    run -0 play
+    [[ "$output" == *"remove S3"*"the change of S3 is not finished: S1 has not committed it"* ]]
 
     file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: promote, target: S4}]'
-    run -3 play
-    [[ "$output" == *"S4 stays a standby"* ]]
+    run -0 play
+    [[ "$output" == *"promote S4"*"raft.voters allows no further voter"*"S4 standby"* ]]
 
     file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: remove, target: S1}, {step: promote, target: S4}]'
     passes
@@ -185,8 +185,12 @@ refused() {
 # bats test_tags=computes
 @test "exercise: a step that cannot be done says why, and the logs stay as the steps have left them" {
     file 'servers: 4' 'raft: {voters: 3}' 'when: [{step: break, target: S2}, {step: time_out, target: S4}]'
-    run -3 play
+    run -0 play
     [[ "$output" == *"time_out S4"*"S4 is a standby, and only a voter has an election timer"*"S2 down "* ]]
+
+    file 'servers: 3' 'when: [{step: break, target: S2}, {step: heal, target: S3}, {step: heal}]'
+    run -3 play
+    [[ "$output" == *"heal S3"*"there is no active fault for 'S3'"*"S2 down "* ]]
 }
 
 # bats test_tags=computes
@@ -204,7 +208,8 @@ refused() {
 
 # bats test_tags=computes
 @test "exercise: a broken safety property or a wrong expectation fails" {
-    file 'logs: [{node: S1, terms: [1, 2]}, {node: S2, terms: [1, 3]}, {node: S3, terms: [1]}]' 'raft_bug: counts-old-terms' 'when:' \
+    file 'logs: [{node: S1, terms: [1, 2]}, {node: S2, terms: [1, 3]}, {node: S3, terms: [1]}]' 'raft_bug: counts-old-terms' \
+        'raft_batch: 1' 'when:' \
         '  - {step: break, target: S2}' '  - {step: time_out, target: S1}' '  - {step: until, text: S1 commits up to entry 2}' \
         '  - {step: drop, sides: S1 / S3}' '  - {step: break, target: S1}' '  - {step: heal, target: S2}' '  - {step: time_out, target: S2}'
     run -1 play ./mine.yaml --json

@@ -10,6 +10,7 @@
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
 #include "node/base/minmax.h"
+#include "node/base/plural.h"
 
 #include <string.h>
 
@@ -350,6 +351,7 @@ static int conclude(const struct nemesis *n, int code)
     struct scenario_step_state *st = n->st;
     const uint32_t count = st->scenario->faults_count;
     snprintf(st->detail, sizeof st->detail, "%u of %u", st->played_n, count);
+    scenario_step_result(st, "%s %s made", st->detail, plural_of(count, "fault is", "faults are"));
 
     if (code != OUTCOME_DONE) {
         memcpy(st->why, n->why, sizeof n->why);

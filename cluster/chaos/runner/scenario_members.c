@@ -87,7 +87,9 @@ const char *scenario_members_result(const struct scenario_step_state *st, uint32
 
     switch (o->state) {
     case SIM_ORDERS_OPEN:
-        text_add(ret, CLUSTER_STATUS_WHY_LEN, "the change of %s is not finished", name);
+        text_add(ret, CLUSTER_STATUS_WHY_LEN,
+                 "the change of %s is not finished: %s has not committed it", name,
+                 topology_name(t, o->leader));
         return ret;
     case SIM_ORDERS_DONE:
         text_add(ret, CLUSTER_STATUS_WHY_LEN, "%s is a %s", name, membership_text(o->wanted));
@@ -103,17 +105,28 @@ const char *scenario_members_result(const struct scenario_step_state *st, uint32
     UNREACHABLE("every state is listed");
 }
 
-/* A server that `add` cannot make a voter, because the leader does not reach it, stays a standby.
- * That is all that the step waits for. */
+/* Whether the leader that has the step's order reaches no majority of the voters in its own log.
+ * Only a later step can change that, so the order stays open, and the step does not wait for it. */
+static bool is_stuck(const struct scenario_step_state *st)
+{
+    const struct sim_orders_one *o = sim_world_member_order(st->ops->world, st->order - 1);
+    const struct members own = {.voters = scenario_step_status(st, o->leader)->voters};
+    return !o->hands_over && !members_majority(own, scenario_reach(st, o->leader));
+}
+
 static bool has_ended(const struct scenario_step_state *st)
 {
     if (st->ops->world == NULL || !sim_world_is_changing(st->ops->world, st->subject)) {
         return true; /* the order to real processes returns when it is done */
     }
+    if (st->order != 0) {
+        return is_stuck(st);
+    }
 
+    /* A server that the leader does not reach stays a standby, until a later step brings it
+     * back. */
     const struct proc_id leader = scenario_reach_true_leader(st);
-    return st->order == 0 && st->may_stand_by && proc_id_some(leader) &&
-           subject_is(st) == MEMBERSHIP_STANDBY &&
+    return st->may_stand_by && proc_id_some(leader) && subject_is(st) == MEMBERSHIP_STANDBY &&
            !proc_set_has(scenario_reach(st, leader), st->subject);
 }
 

@@ -184,10 +184,6 @@ int scenario_setup_admit(const struct scenario *s, const struct topology *t)
     }
 
     TRY(admit_steps(s->given, s->given_count, t));
-    if (scenario_setup_of(s, t).takes_refusals) {
-        return OUTCOME_DONE;
-    }
-
     TRY(admit_steps(s->when, s->when_count, t));
     TRY(admit_steps(s->then, s->then_count, t));
     return admit_steps(s->finally, s->finally_count, t);
