@@ -379,3 +379,114 @@ only_live_1() {
     jq_true '.exercised | .snapshots_installed == 1 and .elections == 0' <<<"$output"
     jq_true '.ending.never | test("elections") and (test("installs|PG") | not)' <<<"$output"
 }
+
+# distant LINE...: write mine.yaml, in which the leader of site.yaml crashes, with these further lines.
+distant() {
+    cp "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" site.yaml
+    printf '%s\n' 'topology: site.yaml' 'faults: [{at: 1s, for: 3s, fault: crash, target: leader}]' "$@" >mine.yaml
+}
+
+# advice_of CHECK: what the JSON on stdin advises for that check.
+advice_of() { jq -er --arg id "$1" 'first(.ending.reasons[] | select(.check == $id)).advice'; }
+
+@test "elections that a slow network spoils are blamed on the timers, and the advised timeout cures them" {
+    for key in raft_latency link_latency; do
+        distant "$key: 88ms"
+
+        # About one seed in four misses a deadline.
+        for seed in $(seq 40); do
+            run --separate-stderr play --seed "$seed" --json --quiet
+            [ "$status" != 1 ] || break
+        done
+        [[ "$status" = 1 && "$output" != *"report a bug"* ]]
+        advice=$(jq -r '.ending.reasons[0].advice' <<<"$output")
+        [[ "$advice" == "The timers are too short"*"176 ms"*"150 ms"*"\`raft.election_timeout\` to "*" in the topology"* ]]
+
+        echo "raft: {election_timeout: $(grep -oP 'to \K[0-9]+ms' <<<"$advice")}" >>site.yaml
+        run -0 play --seed "$seed" --quiet
+    done
+}
+
+@test "a slow link that was never healed is blamed on the timers, unless a majority is near" {
+    listing 'at: 0s, for: 30s, fault: slow, target: "all:nodes", latency: 200ms'
+    echo 'lose_quorum: true' >>mine.yaml
+    play --quiet
+    sqlite3 "my run/run.db" "INSERT OR REPLACE INTO meta SELECT 'until_us', min(at_us) - 1000000 FROM event WHERE kind = 'heal' AND text = 'slow'"
+    run -1 "$REHOME" check "my run" --json
+    [[ "$(jq -r '.ending.reasons[0].advice' <<<"$output")" == "The timers are too short"*"400 ms"* ]]
+
+    # With a short delay between the other two, only one node is far away.
+    sqlite3 "my run/run.db" "UPDATE event SET amount = 5000 WHERE text = 'slow' AND epoch = 2"
+    run -1 "$REHOME" check "my run" --json
+    [[ "$output" != *"timers are too short"* ]]
+}
+
+@test "a cluster without a leader is a bug on a fast network, and so is a broken rule of safety on a slow one" {
+    distant 'link_latency: 20ms'
+    play --quiet
+    sqlite3 "my run/run.db" "UPDATE event SET value = 2 WHERE kind = 'raft_state' AND value = 3
+        AND at_us > (SELECT min(at_us) FROM event WHERE kind = 'fault')"
+    run -1 "$REHOME" check "my run" --json
+    jq_true '.ending.reasons | any(.check == "LIVE-1" and (.text | test("no Raft leader")))
+        and all(.advice | test("^$|report a bug")) and any(.advice != "")' <<<"$output"
+
+    listing 'at: 1s, for: 3s, fault: crash, target: sub1'
+    printf '%s\n' 'raft_latency: 130ms' 'exact: true' 'lose_quorum: true' 'given: [{step: look_on, within: 1s, text: start}]' \
+        'finally: [{step: look_on, within: 5s, text: end}]' >>mine.yaml
+    run -1 play --quiet
+    sqlite3 "my run/run.db" "UPDATE event SET value2 = 1 WHERE rowid = (SELECT max(rowid) FROM event WHERE kind = 'raft_state')"
+    run -1 "$REHOME" check "my run" --json
+    [[ "$(advice_of RAFT-2 <<<"$output")" == *"report a bug"* && "$(jq -r '.ending.reasons[1].advice' <<<"$output")" == "The timers are too short"* ]]
+}
+
+@test "a slow network with a lasting leader explains no missed step" {
+    distant 'raft_latency: 88ms' 'given: [{step: healthy, within: 300s, text: ready}]' 'when: [{step: no_quorum, within: 5s, text: lost}]'
+    sed -i /^faults/d mine.yaml
+    run --separate-stderr play --json --quiet
+    [[ "$(advice_of STEP <<<"$output")" == *"break more before this step"* ]]
+}
+
+@test "advice on the timers names the place that the file has for them" {
+    printf '%s\n' 'servers: 3' 'raft: {election_spread: 20ms}' 'raft_latency: 200ms' 'when: [{step: break, target: S1}]' \
+        'then: [{step: look_on, within: 3s}, {step: quorum, within: 10s}]' >mine.yaml
+    run -1 --separate-stderr play --json --quiet
+    [[ "$(advice_of STEP <<<"$output")" == *"\`raft.election_timeout\` and \`raft.election_spread\` to 1000ms in the exercise's file"* ]]
+
+    sed -i 's/^raft: .*/raft: {election_timeout: 1000ms, election_spread: 1000ms}/' mine.yaml
+    run -0 play --quiet
+
+    printf '%s\n' 'site: {profile: lab, nodes: 3, pg_pairs: 1, controllers: 1, fleets: 1, groups: 1, phones: 10, gateways: 1, agents: 2,' \
+        '  agent_calls_per_second: 1, phone_calls_per_second: 0}' \
+        'raft_latency: 200ms' "faults: [{$crash}]" >mine.yaml
+    run -3 --separate-stderr play --json --quiet
+    [[ "$(advice_of STEP <<<"$output")" == *"to 1000ms in a topology that replaces the file's \`site\`"* ]]
+}
+
+@test "an exercise's ending counts only the checks that judged something, and its JSON keeps the others" {
+    printf '%s\n' 'servers: 3' 'when: [{step: write, target: S1, value: 1}, {step: break, target: S1}]' >mine.yaml
+    run -0 --separate-stderr play
+    grep -E '^([0-9]+) of \1 checks passed\.$' <<<"$output"
+    jq_true 'any(.checks[]; .verdict == "inconclusive")' <"my run/verdict.json"
+}
+
+@test "advice names a step or its limit only as the file has written them" {
+    # advised LINE...: the advice for the step that a file with these lines misses.
+    advised() {
+        printf '%s\n' "$@" >mine.yaml
+        play --json --quiet | advice_of STEP
+    }
+
+    # Only the publisher accepts a setting, and it is no member any more.
+    written='when: [{step: remove, target: S1}, {step: accepted, write: config'
+    [[ "$(advised 'servers: 3' "$written, within: 1s}]")" == *"raise the step's \`within\`." ]]
+    [[ "$(advised 'servers: 3' "$written}]")" == *"give the step a longer limit"* ]]
+    [[ "$(advised 'servers: 3' 'when: [{step: routed}]')" == "Leave the step out: an exercise has only Raft's servers." ]]
+    [[ "$(advised 'topology: small' 'when: [{step: restart, within: 1ms, text: all restart}]')" == *"\`within\` of the step \`restart\`." ]]
+
+    # The file has no `finally`, and so no step `quiet`.
+    advice=$(advised 'topology: small' "faults: [{$crash}]" 'then: [{step: look_on, within: 1s, text: calls go on}]')
+    [[ "$advice" == *"end the steps of \`then\` with \`traffic_off\`." ]]
+
+    advice=$(advised 'topology: small' "faults: [{$crash}]" 'given: [{step: healthy, within: 30s, text: ready}, {step: break, target: pga, within: 5s, text: it dies}]')
+    [[ "$advice" == "The file lacks this step"*"end your own steps with \`heal\`." ]]
+}

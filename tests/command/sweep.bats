@@ -367,3 +367,19 @@ END
     run -0 --separate-stderr "$REHOME" sweep reads --vary faults.1.net=private --seeds 1 --jobs 1 --quiet
     [[ "$stderr" == *"part 5 is left out, because it replaces the fault of faults.1.net"* ]]
 }
+
+@test "sweep: the CSV of an exercise has no column of the telephone" {
+    "$REHOME" sweep ./mine.yaml --seeds 1 --report out --quiet
+    all=$(head -n 1 out/trials.csv)
+
+    printf '%s\n' 'servers: 3' 'faults: [{at: 0s, for: 2s, fault: crash, target: leader}]' >exercise.yaml
+    "$REHOME" sweep ./exercise.yaml --seeds 1 --report out --quiet
+    [[ "$all" == *,first_rehome_ms,*,pg_active_ms,*,client_back_ms,* ]]
+    [ "$(head -n 1 out/trials.csv)" = "$(sed -E 's/,\w*(rehome|pg|phones|agents|callers|client)_\w*//g' <<<"$all")" ]
+    [[ "$(cells elect_ms)" -gt 0 && "$(cells verdict)" = pass ]]
+}
+
+@test "sweep: trials that do not pass with timers too short for their network get a warning" {
+    run -3 --separate-stderr "$REHOME" sweep ./mine.yaml --vary raft_latency=10ms,200ms --seeds 1..2 --report out --json
+    holds '.warnings | length == 1 and (.[0] | test("^raft_latency 200ms: The timers are too short.*raft.election_timeout` to 1000ms"))'
+}

@@ -168,6 +168,12 @@ json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or
 
     json_object_set_new(steps, "link_latency", json_text_of(st->scenario->link_latency.text));
     json_object_set_new(steps, "link_jitter", json_text_of(st->scenario->link_jitter.text));
+    if (st->ops->world != NULL) {
+        json_object_set_new(steps, "raft_latency", json_text_of(st->scenario->raft_latency.text));
+    }
+    if (scenario_has_site(st->scenario)) {
+        json_object_set_new(steps, "has_site", json_true());
+    }
     return steps;
 }
 

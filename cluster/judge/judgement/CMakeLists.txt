@@ -18,6 +18,7 @@ rehome_library(judgement
         words/ending_programs.c
         words/ending_raft.c
         words/ending_reason.c
+        words/short_timers.c
         words/summary.c
     USES base proto check figures text store reader pieces
     PACKAGES jansson)

@@ -6,31 +6,33 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TIMING(key, title)         key, title, "ms", "timings", key, MEASURE_ONE
-#define LATENCY(key, title)        key "_ms", title, "ms", "replication", key "_us", 1
-#define COUNT(section, key, title) key, title, "", section, key, MEASURE_ONE
+#define TIMING(key, title)         key, title, "ms", "timings", key, MEASURE_ONE, false
+#define TELEPHONE(key, title)      key, title, "ms", "timings", key, MEASURE_ONE, true
+#define LATENCY(key, title)        key "_ms", title, "ms", "replication", key "_us", 1, false
+#define COUNT(section, key, title) key, title, "", section, key, MEASURE_ONE, false
 
 /* A new one goes last, because this is the order of the columns in trials.csv. */
 static const struct measure measures[] = {
     {TIMING("detect_ms", "Time until the fault is noticed")},
     {TIMING("elect_ms", "Time until a leader is elected")},
-    {TIMING("first_rehome_ms", "Time until the first phone has re-homed")},
-    {TIMING("rehome_p50_ms", "Time until half the phones have re-homed")},
-    {TIMING("rehome_p99_ms", "Time until 99 % of phones have re-homed")},
-    {TIMING("last_rehome_ms", "Time until the last phone has re-homed")},
-    {TIMING("pg_active_ms", "Time until the other PG side is active")},
+    {TELEPHONE("first_rehome_ms", "Time until the first phone has re-homed")},
+    {TELEPHONE("rehome_p50_ms", "Time until half the phones have re-homed")},
+    {TELEPHONE("rehome_p99_ms", "Time until 99 % of phones have re-homed")},
+    {TELEPHONE("last_rehome_ms", "Time until the last phone has re-homed")},
+    {TELEPHONE("pg_active_ms", "Time until the other PG side is active")},
     {TIMING("steady_ms", "Time until phones, leader and PG are in place")},
-    {TIMING("phones_out_ms", "Longest outage of a phone")},
-    {TIMING("agents_out_ms", "Longest outage of an agent")},
-    {TIMING("callers_out_ms", "Longest pause of routing")},
-    {TIMING("phones_cost_ms", "Longest outage of a phone by a fault")},
-    {TIMING("agents_cost_ms", "Longest outage of an agent by a fault")},
-    {TIMING("callers_cost_ms", "Longest pause of routing by a fault")},
-    {TIMING("client_back_ms", "Time until a CTI client is back")},
+    {TELEPHONE("phones_out_ms", "Longest outage of a phone")},
+    {TELEPHONE("agents_out_ms", "Longest outage of an agent")},
+    {TELEPHONE("callers_out_ms", "Longest pause of routing")},
+    {TELEPHONE("phones_cost_ms", "Longest outage of a phone by a fault")},
+    {TELEPHONE("agents_cost_ms", "Longest outage of an agent by a fault")},
+    {TELEPHONE("callers_cost_ms", "Longest pause of routing by a fault")},
+    {TELEPHONE("client_back_ms", "Time until a CTI client is back")},
     {LATENCY("commit_p50", "Commit latency (a trial's median)")},
     {LATENCY("commit_p99", "Commit latency (a trial's p99)")},
     {LATENCY("commit_max", "Commit latency (a trial's worst)")},
-    {"lag_max", "Greatest lag of a follower", "entries", "replication", "lag_max", MEASURE_ONE},
+    {"lag_max", "Greatest lag of a follower", "entries", "replication", "lag_max", MEASURE_ONE,
+     false},
     {COUNT("replication", "elections", "Leaders elected since the first fault")},
     {COUNT("replication", "terms", "Terms begun since the first fault")},
     {COUNT("exercised", "snapshots_installed", "Snapshots installed")},
@@ -40,7 +42,8 @@ static const struct measure measures[] = {
     {LATENCY("read_p50", "A reader's wait (a trial's median)")},
     {LATENCY("read_p99", "A reader's wait (a trial's p99)")},
     {LATENCY("read_max", "A reader's wait (a trial's worst)")},
-    {"stale_reads_percent", "Stale reads", "%", "replication", "stale_reads_percent", MEASURE_ONE},
+    {"stale_reads_percent", "Stale reads", "%", "replication", "stale_reads_percent", MEASURE_ONE,
+     false},
     {LATENCY("stale_max", "Staleness of a read (a trial's worst)")},
 };
 static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");

@@ -21,6 +21,7 @@ struct measure {
     const char *unit;            /* "": a plain count */
     const char *section, *field; /* of the verdict */
     int64_t scale;               /* from that field to thousandths */
+    bool of_telephone;           /* it is about phones, agents or calls, which an exercise lacks */
 };
 
 /* The tables show those before MEASURE_SHOWN. */

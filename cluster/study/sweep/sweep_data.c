@@ -119,10 +119,22 @@ json_t *sweep_data_json(const struct sweep *s)
 /* A released column keeps its place, so any further measure comes after `reason`. */
 #define MEASURES_BEFORE_REASON 25
 
-static void add_measures(json_t *columns, uint32_t from, uint32_t until)
+static bool has_telephone(const struct sweep *s)
+{
+    for (uint32_t i = 0; i < s->rows_n; i++) {
+        if (!s->rows[i].variant.is_exercise) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_measures(json_t *columns, const struct sweep *s, uint32_t from, uint32_t until)
 {
     for (uint32_t i = from; i < until; i++) {
-        json_array_append_new(columns, json_string(measure_at(i)->key));
+        if (!measure_at(i)->of_telephone || has_telephone(s)) {
+            json_array_append_new(columns, json_string(measure_at(i)->key));
+        }
     }
 }
 
@@ -141,12 +153,12 @@ static json_t *columns_of(const struct sweep *s)
     json_decref(settings);
 
     json_array_append_new(columns, json_string("verdict"));
-    add_measures(columns, 0, MEASURES_BEFORE_REASON);
+    add_measures(columns, s, 0, MEASURES_BEFORE_REASON);
     json_array_append_new(columns, json_string("unplayed"));
     json_array_append_new(columns, json_string("put_off"));
     json_array_append_new(columns, json_string("run"));
     json_array_append_new(columns, json_string("reason"));
-    add_measures(columns, MEASURES_BEFORE_REASON, MEASURES);
+    add_measures(columns, s, MEASURES_BEFORE_REASON, MEASURES);
     return columns;
 }
 

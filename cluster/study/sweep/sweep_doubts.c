@@ -79,6 +79,20 @@ static void find_alike(struct sweep *s, const struct sweep_part *part, uint32_t 
     }
 }
 
+/* -- Timers that are too short. -- */
+
+/* An experiment may choose such timers to show their effect, so only trouble earns the warning. */
+static void find_short_timers(struct sweep *s, const struct sweep_part *part)
+{
+    for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+        char label[SWEEP_SUM_LABEL_LEN];
+        const char *words = at.row->variant.short_timers;
+        if (words[0] != '\0' && at.problem != NULL && !at.problem->intended) {
+            sweep_doubts_add(s, "%s: %s", sweep_sum_label(&at, label), words);
+        }
+    }
+}
+
 /* -- Expected failures. -- */
 
 static bool is_check(const struct sweep *s, const char *id)
@@ -99,6 +113,8 @@ void sweep_doubts_find(struct sweep *s)
         for (uint32_t axis = 0; axis < part->axes_n; axis++) {
             find_alike(s, part, axis);
         }
+
+        find_short_timers(s, part);
 
         const struct experiment_list *fails = &part->written.fails;
         for (uint32_t i = 0; i < fails->at_count; i++) {

@@ -3,6 +3,7 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_setup.h"
+#include "cluster/judge/judgement/words/short_timers.h"
 #include "cluster/judge/store/run_settings.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/files/out_file.h"
@@ -299,6 +300,10 @@ static void describe(struct variant *v, const struct scenario *s, const struct t
     scenario_limits_note(s, NULL, out);
     memory_text_end(out);
 
+    char words[SHORT_TIMERS_LEN];
+    v->short_timers = memory_string(
+        short_timers_for_delay(t, scenario_latency_us(s), scenario_has_site(s), words));
+
     /* The classroom makes no lookups unless the file asks for them, and would play another run. */
     if (scenario_lookups(s) > 0) {
         json_object_set(v->scenario_tree, "lookups", json_object_get(v->conditions, "lookups"));
@@ -354,6 +359,7 @@ void variant_deinit(struct variant *v)
     json_decref(v->in_force);
     json_decref(v->scenario_tree);
     free(v->warnings);
+    free(v->short_timers);
     free(v->topology_text);
     scenario_free(&v->files);
 }

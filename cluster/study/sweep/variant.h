@@ -10,13 +10,14 @@ struct variant {
     json_t *settings;   /* by name, in the order in which they apply; the caller sets it */
     json_t *conditions; /* those, and the other settings that matter most to Raft */
     char *warnings;     /* lines about unwise settings */
+    char *short_timers; /* why the timers do not fit the network; "": they do */
     json_t *in_force;   /* the settings of the topology, as the processes understand them */
+    bool is_exercise;   /* its file has no topology */
     struct formula predicted;
     const struct scenario *scenario; /* after variant_write */
 
     /* The remaining fields are private. */
     json_t *scenario_tree;
-    bool is_exercise; /* its file has no topology */
     char *topology_text;
     struct scenario_all files;
 };

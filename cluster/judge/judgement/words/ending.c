@@ -10,6 +10,7 @@
 #include "cluster/judge/text/json_text.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
+#include "node/base/raft_only.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -185,11 +186,14 @@ static void add_checks(const struct judged *j, json_t *ending)
     if (missed > failed) {
         json_text_add(text, ", %u inconclusive", missed - failed);
     }
-    if (doubtful > 0) {
+
+    /* An exercise asks one question, and most checks are about others. */
+    const bool is_exercise = raft_only(j->run.history.topology);
+    if (doubtful > 0 && !is_exercise) {
         json_text_add(text, "; %u more saw too little to judge (%s)", doubtful,
                       json_string_value(ids));
     }
-    if (idle > 0) {
+    if (idle > 0 && !is_exercise) {
         json_text_add(text, "; %u more had nothing to judge", idle);
     }
     json_text_add(text, ".");

@@ -6,6 +6,7 @@
 #include "cluster/judge/judgement/recording.h"
 #include "cluster/judge/judgement/step_checks.h"
 #include "cluster/judge/judgement/time_jumps.h"
+#include "cluster/judge/judgement/words/short_timers.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/judge/text/page_time.h"
 #include "node/base/design.h"
@@ -13,14 +14,13 @@
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/base/wiped.h"
 
 #include <string.h>
 
 /* A name goes into a command only if a shell takes it as it is. */
 #define PLAIN_CHARS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
-
-#define SPLIT_TERMS 10 /* without a leader; with the usual timers, even three are rare */
 
 #define EVERY_PROC UINT64_MAX
 #define QUOTES_MAX 3
@@ -360,28 +360,6 @@ static bool has_unhealed_fault(const struct telling *t, int64_t at_us)
     return false;
 }
 
-/* Whether elections failed in term after term, and the site has shortened the random part of their
- * timeout. Raft then promises no leader. */
-static bool has_split_votes(const struct telling *t)
-{
-    const struct history *h = t->h;
-    int64_t led = 0;
-    int64_t term = 0;
-    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
-        if (e->kind != EVENT_RAFT_STATE || e->at.us > t->r->example.at_us) {
-            continue;
-        }
-
-        term = max(term, event_raft_state_term(e));
-        if (event_raft_state_state(e) == RAFT_STATE_LEADER) {
-            led = term;
-        }
-    }
-
-    const struct topology_timers *timers = &h->topology->timers;
-    return term - led >= SPLIT_TERMS && timers->raft_spread.us < timers->raft_election.us;
-}
-
 static void tell_violation(struct telling *t)
 {
     if (is(t, "TCD-1") && t->j->wrong.n > 0) {
@@ -400,9 +378,6 @@ static void tell_violation(struct telling *t)
     } else if ((is(t, "LIVE-1") || is(t, "HOME-1")) &&
                has_unhealed_fault(t, check_failed_us(t->r))) {
         t->advice = UNDO_FAULTS;
-    } else if (is(t, "LIVE-1") && has_split_votes(t)) {
-        t->advice = "The candidates split the votes in term after term. Raise "
-                    "`raft.election_spread` well above the latency between the nodes.";
     } else if (lost_with_most_disks(t)) {
         t->advice = "Most voters lost their disks. If they were empty at the same time, Raft "
                     "promises nothing. Otherwise, unless you changed the code, keep the run and "
@@ -410,8 +385,10 @@ static void tell_violation(struct telling *t)
     } else if (json_object_get(t->j->steps, "lesson") == NULL &&
                json_object_get(t->j->steps, "raft_bug") == NULL &&
                json_object_get(t->j->steps, "unready") == NULL) {
-        t->advice = "Unless you changed the code, or the evidence shows a flaw of your site, keep "
-                    "the run and report a bug in rehome.";
+        t->advice = raft_only(t->h->topology)
+                        ? "Unless you changed the code, keep the run and report a bug in rehome."
+                        : "Unless you changed the code, or the evidence shows a flaw of your site, "
+                          "keep the run and report a bug in rehome.";
     }
 }
 
@@ -452,18 +429,18 @@ static void tell_failure(struct telling *t)
 /* -- Runs that did not go as planned. -- */
 
 /* The results of the missed steps have the order of the list that the run has stored. */
-static const char *advice_of_step(const struct telling *t)
+static const json_t *missed_step(const struct telling *t)
 {
     size_t nth = 0;
     for (const struct check_result *r = t->j->results; r < t->r; r++) {
         nth += strcmp(r->id, CHECK_STEP) == 0;
     }
-    return json_text_at(json_array_get(json_object_get(t->j->steps, "missed"), nth), "advice");
+    return json_array_get(json_object_get(t->j->steps, "missed"), nth);
 }
 
 static void tell_step(struct telling *t)
 {
-    t->advice = advice_of_step(t);
+    t->advice = json_text_at(missed_step(t), "advice");
 
     const int64_t at_us = t->r->example.at_us;
     json_text_add(t->text, "The step \"%s\" was given up", t->r->title);
@@ -512,7 +489,9 @@ static void tell_doubt(struct telling *t)
     }
 
     json_text_add(t->text, "The run could not test \"%s\": %s.", t->r->title, t->r->observed);
-    if (t->r->blind) {
+
+    /* The rest is about phones and calls, which an exercise lacks. */
+    if (t->r->blind || raft_only(t->h->topology)) {
         return;
     }
 
@@ -528,6 +507,49 @@ static void tell_doubt(struct telling *t)
         t->advice = "In the next run, let a phone register while the nodes have a quorum, as the "
                     "step `register` does.";
     }
+}
+
+/* -- Timers that are too short. -- */
+
+/* Since when a step or a check had waited in vain at `at_us`. HISTORY_FOREVER if it may be a rule
+ * of safety, which no timer can break. */
+static int64_t waited_since(const struct telling *t, int64_t at_us)
+{
+    const struct topology_timers *timers = &t->h->topology->timers;
+    if (is(t, CHECK_STEP)) {
+        return json_integer_value(json_object_get(missed_step(t), "from_us"));
+    }
+    if (is(t, "HOME-1")) {
+        return at_us - timers->home_bound.us;
+    }
+    if (strncmp(t->r->id, "LIVE-", strlen("LIVE-")) == 0 || is(t, "ISL-2")) {
+        return at_us - timers->live_bound.us;
+    }
+    return HISTORY_FOREVER;
+}
+
+/* The reason's own advice, unless the timers explain a missed deadline; a new reference. */
+static json_t *advice_json(const struct telling *t)
+{
+    char timers[SHORT_TIMERS_LEN] = "";
+    const bool has_time = is_in_run(t, t->r->example.at_us);
+
+    /* A skipped fault or an impossible step may have lacked a leader, or may have another cause. */
+    if (is(t, CHECK_SKIPPED) || (is(t, CHECK_STEP) && !has_time)) {
+        const int64_t from_us = t->h->end_us - t->h->topology->timers.live_bound.us;
+        json_t *both = json_text_of(short_timers_advice(t->j, from_us, t->h->end_us, timers));
+        const bool has_both = timers[0] != '\0' && t->advice[0] != '\0';
+        json_text_add(both, "%s%s", has_both ? " If that does not help: " : "", t->advice);
+        return both;
+    }
+
+    /* A check that gives no time has judged the end of the run. */
+    const int64_t at_us = has_time ? t->r->example.at_us : t->h->end_us;
+    const int64_t from_us = waited_since(t, at_us);
+    if (t->r->verdict == VERDICT_FAIL && from_us < at_us) {
+        (void)short_timers_advice(t->j, from_us, at_us, timers);
+    }
+    return json_text_of(timers[0] != '\0' ? timers : t->advice);
 }
 
 json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
@@ -571,5 +593,5 @@ json_t *ending_reason_json(const struct judged *j, size_t nth, bool quotes)
 
     return json_pack("{s:o, s:i, s:o, s:o, s:o, s:o, s:o}", "check", json_text_of(r->id), "index",
                      (int)nth, "text", t.text, "anchor", t.anchor, "command", t.command, "log",
-                     t.log, "advice", json_text_of(t.advice));
+                     t.log, "advice", advice_json(&t));
 }
