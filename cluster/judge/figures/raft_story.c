@@ -1,5 +1,6 @@
 #include "cluster/judge/figures/raft_story.h"
 
+#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -8,6 +9,11 @@
 #include <string.h>
 
 #define PRE_VOTE "pre-vote"
+
+struct raft_story_moment raft_story_moment(const struct event *e)
+{
+    return (struct raft_story_moment){e->at.us, e->proc, e->incarnation, e->seq};
+}
 
 /* -- Elections. -- */
 
@@ -72,9 +78,10 @@ static struct raft_story_election *find_or_add(struct raft_story *s, const struc
     if (one != NULL) {
         return one;
     }
-    return add(s,
-               (struct raft_story_election){
-                   .term = term, .at_us = e->at.us, .candidate = candidate, .pre_vote = pre_vote});
+    return add(s, (struct raft_story_election){.term = term,
+                                               .began = raft_story_moment(e),
+                                               .candidate = candidate,
+                                               .pre_vote = pre_vote});
 }
 
 static void take_start(struct raft_story *s, const struct event *e)
@@ -83,7 +90,7 @@ static void take_start(struct raft_story *s, const struct event *e)
     const bool by_step = cause == RAFT_CAUSE_ORDER || cause == RAFT_CAUSE_ALONE ||
                          (cause == RAFT_CAUSE_HANDOVER && proc_set_has(s->handed_to, e->proc));
     (void)add(s, (struct raft_story_election){.term = event_raft_stands_term(e),
-                                              .at_us = e->at.us,
+                                              .began = raft_story_moment(e),
                                               .candidate = e->proc,
                                               .pre_vote = e->epoch != 0,
                                               .cause = cause,
@@ -169,7 +176,7 @@ enum raft_story_outcome raft_story_outcome(const struct raft_story_election *ele
     }
 
     const bool has_time =
-        end_us - election->at_us < t->timers.raft_election.us + t->timers.raft_spread.us;
+        end_us - election->began.at_us < t->timers.raft_election.us + t->timers.raft_spread.us;
     const bool can_win = 2 * members_count(election->answered & ~votes) < voters;
     return !election->is_over && has_time && can_win ? RAFT_STORY_OPEN : RAFT_STORY_LOST;
 }
@@ -229,6 +236,7 @@ const struct event *raft_story_change(const struct raft_story *s, int64_t index,
 /* A later leader that did not know of the commit logs it again. */
 static void take_change(struct raft_story *s, const struct event *e)
 {
+    s->changed |= proc_set_of(e->peer);
     if (raft_cause_of(e) != RAFT_CAUSE_COMMITTED ||
         find_change(s, RAFT_CAUSE_COMMITTED, event_raft_change_index(e), e->epoch) == NULL) {
         note_fact(s, e, 0);
@@ -275,6 +283,39 @@ bool raft_story_tell(const struct topology *t, const struct raft_story_fact *fac
     return !fact->is_superseded && raft_fact_words(t, e, ret);
 }
 
+/* -- Members. -- */
+
+static void follow_members(struct raft_story *s, const struct site_state *site,
+                           const struct event *e)
+{
+    int64_t *own = &s->members_indexes[e->proc.v];
+    if (e->kind == EVENT_RAFT_MEMBERS) {
+        *own = e->epoch;
+    } else if (e->kind == EVENT_PROCESS_START) {
+        *own = 0;
+    } else if (e->kind == EVENT_RAFT_LOG && *own > s->committed_members_index &&
+               *own <= event_raft_log_committed(e)) {
+        s->committed_members = site->procs[e->proc.v].raft.members;
+        s->committed_members_index = *own;
+    }
+}
+
+uint64_t raft_story_servers(const struct raft_story *s, const struct topology *t)
+{
+    return design_kind(t, PROC_NODE) | (s->changed & design_nodes(t));
+}
+
+enum membership raft_story_membership(const struct raft_story *s, const struct site_state *site,
+                                      struct proc_id node)
+{
+    if (s->members_indexes[node.v] > s->committed_members_index) {
+        return members_of(site->procs[node.v].raft.members, node);
+    }
+    return members_of(s->committed_members_index > 0 ? s->committed_members
+                                                     : members_first(site->topology),
+                      node);
+}
+
 /* -- Logs. -- */
 
 static void note_overwritten(struct raft_story *s, struct raft_story_overwritten *o, int64_t index)
@@ -319,6 +360,8 @@ static void take_new_log(struct raft_story *s, const struct event *e)
         take_truncation(s, &(struct event){.kind = EVENT_RAFT_TRUNCATED,
                                            .proc = e->proc,
                                            .at = e->at,
+                                           .incarnation = e->incarnation,
+                                           .seq = e->seq,
                                            .value = first,
                                            .value2 = raft_logs_last(old) - first + 1});
     }
@@ -412,6 +455,7 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
         take_content(s, e);
     }
     raft_logs_take(&s->logs, site, e);
+    follow_members(s, site, e);
 
     static void (*const takers[EVENT_COUNT])(struct raft_story *s, const struct event *e) = {
         [EVENT_RAFT_STANDS] = take_start,
@@ -469,9 +513,11 @@ static void match(struct raft_story *s, struct request *own, bool *taken)
         if (!taken[i] && proc_id_eq(logged->node, own->node) && logged->asked_us >= own->asked_us &&
             asks_the_same(logged, own)) {
             const int64_t asked_us = own->asked_us;
+            const uint32_t played = own->played;
             taken[i] = true;
             *own = *logged;
             own->asked_us = asked_us;
+            own->played = played;
             return;
         }
     }

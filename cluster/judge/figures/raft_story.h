@@ -17,9 +17,18 @@
 #define RAFT_STORY_CONTENTS_MAX    2000
 #define RAFT_STORY_OVERWRITTEN_MAX 1000 /* entries of one log */
 
+/* Which event of which node, and when. */
+struct raft_story_moment {
+    int64_t at_us;
+    struct proc_id node;
+    struct incarnation life;
+    uint64_t seq;
+};
+
 /* One candidate's round of requests. */
 struct raft_story_election {
-    int64_t term, at_us;
+    int64_t term;
+    struct raft_story_moment began;
     uint32_t facts_before; /* how many the story had when it began */
     struct proc_id candidate;
     bool pre_vote, won;
@@ -66,6 +75,11 @@ struct raft_story {
     uint64_t have_stood; /* since their last start */
     int64_t led_terms[NODES_MAX + 1]; /* by proc.v: the term that it leads; 0: none */
 
+    uint64_t changed; /* the nodes whose membership somebody has tried to change */
+    int64_t members_indexes[NODES_MAX + 1]; /* by proc.v: of its last raft_members; 0: none */
+    struct members committed_members;
+    int64_t committed_members_index; /* 0: the first members still hold */
+
     struct raft_logs_terms committed;
     struct raft_logs logs;
     struct raft_story_overwritten {
@@ -83,6 +97,13 @@ void raft_story_take_request(struct raft_story *s, const struct request *r);
  * Unless `keeps_others`, the requests that no step has made are removed. */
 void raft_story_match(struct raft_story *s, struct raft_story_asked *asked, uint32_t n,
                       bool keeps_others);
+struct raft_story_moment raft_story_moment(const struct event *e);
+/* The nodes that have been members, or were to become one. */
+uint64_t raft_story_servers(const struct raft_story *s, const struct topology *t);
+/* What a node is by its own log, or by a later entry that is committed: a node that is removed
+ * never gets that one. */
+enum membership raft_story_membership(const struct raft_story *s, const struct site_state *site,
+                                      struct proc_id node);
 /* Those who voted for the candidate, and itself. */
 uint64_t raft_story_votes(const struct raft_story_election *election);
 uint32_t raft_story_voters(const struct raft_story_election *election);

@@ -31,6 +31,9 @@ struct request {
     uint64_t nth;
     uint64_t asked_order, answered_order; /* of the events, which may have equal times */
 
+    /* Set by raft_story.h: the place of its step among those that were played, from 1. */
+    uint32_t played; /* 0: unknown */
+
     /* Set by staleness.h, for a read that has succeeded. */
     int64_t stale_us; /* -1: it is not stale */
 };

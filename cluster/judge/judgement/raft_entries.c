@@ -1,7 +1,6 @@
 #include "cluster/judge/judgement/raft_entries.h"
 
 #include "cluster/judge/text/json_text.h"
-#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "proto/entry_words.h"
@@ -110,7 +109,7 @@ static json_t *entry_json(const struct run_figures *f, uint64_t nodes, int64_t i
 
 json_t *raft_entries_json(const struct run_figures *f)
 {
-    const uint64_t nodes = design_kind(f->effects.state.topology, PROC_NODE);
+    const uint64_t nodes = raft_story_servers(f->story, f->effects.state.topology);
     json_t *entries = json_array();
 
     for (int64_t index = next_index(f, nodes, 0); index != INT64_MAX;

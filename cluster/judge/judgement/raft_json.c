@@ -3,7 +3,6 @@
 #include "cluster/judge/judgement/raft_entries.h"
 #include "cluster/judge/judgement/raft_steps.h"
 #include "cluster/judge/text/json_text.h"
-#include "node/base/design.h"
 #include "node/base/event_values.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
@@ -41,10 +40,10 @@ static json_t *names_json(const struct topology *t, uint64_t nodes)
     return names;
 }
 
-/* The number of the step under `when` that was being played, or null. */
-static json_t *step_json(const json_t *steps, int64_t at_us)
+/* Its number under `when`, or null. */
+static json_t *step_json(const json_t *step_or_null)
 {
-    const json_int_t number = raft_steps_number(raft_steps_at(steps, at_us));
+    const json_int_t number = raft_steps_number(step_or_null);
     return number > 0 ? json_integer(number) : json_null();
 }
 
@@ -66,11 +65,11 @@ static json_t *election_json(const struct run_figures *f, const json_t *steps,
                      (json_int_t)e->term, "candidate", topology_name(t, e->candidate), "won",
                      is_decided ? json_boolean(e->won) : NULL, "votes", names_json(t, votes),
                      "refused", refused, "silent", names_json(t, e->asked & ~e->answered & ~votes),
-                     "step", step_json(steps, e->at_us), "by",
+                     "step", step_json(raft_steps_of(steps, t, e->began)), "by",
                      e->cause != RAFT_CAUSE_NONE ? by : NULL, "cause", raft_cause_text(e->cause),
                      "ended", e->died ? "down" : raft_cause_text(e->end), "counted",
                      e->end != RAFT_CAUSE_NONE ? names_json(t, e->counted) : NULL, "at_us",
-                     (json_int_t)e->at_us);
+                     (json_int_t)e->began.at_us);
 }
 
 static json_t *elections_json(const struct run_figures *f, const json_t *steps, bool pre_vote)
@@ -182,10 +181,11 @@ static json_t *facts_json(const struct run_figures *f, const json_t *steps)
             continue;
         }
 
-        json_t *one = json_pack("{s:o, s:I, s:s, s:s*, s:o}", "step", step_json(steps, e->at.us),
-                                "at_us", (json_int_t)e->at.us, "node", topology_name(t, e->proc),
-                                "peer", proc_id_some(e->peer) ? topology_name(t, e->peer) : NULL,
-                                "text", json_text_of(text));
+        json_t *one = json_pack("{s:o, s:I, s:s, s:s*, s:o}", "step",
+                                step_json(raft_steps_of(steps, t, raft_story_moment(e))), "at_us",
+                                (json_int_t)e->at.us, "node", topology_name(t, e->proc), "peer",
+                                proc_id_some(e->peer) ? topology_name(t, e->peer) : NULL, "text",
+                                json_text_of(text));
         json_object_update_new(one, fact_details(fact));
         json_array_append_new(list, one);
     }
@@ -222,7 +222,7 @@ const char *raft_json_state(const struct run_figures *f, struct proc_id node)
     }
 
     /* Raft itself calls every server a follower that neither leads nor stands. */
-    const enum membership is = members_of(f->effects.state.members, node);
+    const enum membership is = raft_story_membership(f->story, &f->effects.state, node);
     if (p->raft.state == RAFT_STATE_FOLLOWER && is != MEMBERSHIP_VOTER) {
         return membership_text(is);
     }
@@ -266,12 +266,12 @@ json_t *raft_json(const struct run_figures *f, const json_t *steps)
     json_t *operations = json_array();
     for (uint32_t i = 0; i < s->requests_n; i++) {
         json_t *one = operation_json(t, &s->requests[i]);
-        json_object_set_new(one, "step", step_json(steps, s->requests[i].asked_us));
+        json_object_set_new(one, "step", step_json(raft_steps_of_request(steps, &s->requests[i])));
         json_array_append_new(operations, one);
     }
 
     json_t *logs = json_array();
-    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, raft_story_servers(s, t)) {
         json_array_append_new(logs, log_json(f, id));
     }
 

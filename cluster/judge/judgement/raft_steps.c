@@ -27,6 +27,36 @@ const json_t *raft_steps_at(const json_t *steps, int64_t at_us)
     return NULL;
 }
 
+static bool precedes(const struct topology *t, struct raft_story_moment m, const json_t *step)
+{
+    if (m.at_us != raft_steps_began_us(step)) {
+        return m.at_us < raft_steps_began_us(step);
+    }
+
+    const json_t *last = json_object_get(json_object_get(step, "after"), topology_name(t, m.node));
+    const uint64_t life = (uint64_t)json_integer_value(json_array_get(last, 0));
+    const uint64_t seq = (uint64_t)json_integer_value(json_array_get(last, 1));
+    return last != NULL && (m.life.v < life || (m.life.v == life && m.seq <= seq));
+}
+
+const json_t *raft_steps_of(const json_t *steps, const struct topology *t,
+                            struct raft_story_moment moment)
+{
+    const json_t *played = raft_steps_played(steps);
+    for (size_t i = json_array_size(played); i-- > 0;) {
+        if (!precedes(t, moment, json_array_get(played, i))) {
+            return json_array_get(played, i);
+        }
+    }
+    return NULL;
+}
+
+const json_t *raft_steps_of_request(const json_t *steps, const struct request *r)
+{
+    return r->played > 0 ? json_array_get(raft_steps_played(steps), r->played - 1)
+                         : raft_steps_at(steps, r->asked_us);
+}
+
 json_int_t raft_steps_number(const json_t *step_or_null)
 {
     return json_integer_value(json_object_get(step_or_null, "number"));
@@ -59,6 +89,18 @@ static struct raft_story_asked asked_of(const struct topology *t, const json_t *
     return (struct raft_story_asked){r, is_set(one, "runs")};
 }
 
+/* The place of the step that made the request `nth`, from 1; 0 if the run has not stored that. */
+static uint32_t find_played(const json_t *steps, uint32_t nth)
+{
+    const json_t *played = raft_steps_played(steps);
+    for (uint32_t i = 0; i < json_array_size(played); i++) {
+        if (json_integer_value(json_object_get(json_array_get(played, i), "requests")) > nth) {
+            return i + 1;
+        }
+    }
+    return 0;
+}
+
 /* A run of release 1.5.0 has stored only the requests to nodes that did not run, as "unheard". */
 void raft_steps_take_requests(struct run_figures *f, const json_t *steps)
 {
@@ -72,6 +114,7 @@ void raft_steps_take_requests(struct run_figures *f, const json_t *steps)
     struct raft_story_asked *asked = memory_new(n + 1, sizeof *asked);
     for (uint32_t i = 0; i < n; i++) {
         asked[i] = asked_of(f->effects.state.topology, json_array_get(list, i));
+        asked[i].request.played = find_played(steps, i);
     }
     raft_story_match(f->story, asked, n, all == NULL);
 

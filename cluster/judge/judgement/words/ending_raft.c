@@ -4,7 +4,6 @@
 #include "cluster/judge/judgement/raft_json.h"
 #include "cluster/judge/judgement/raft_steps.h"
 #include "cluster/judge/text/json_text.h"
-#include "node/base/design.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
@@ -17,13 +16,15 @@
 struct telling {
     const struct run_figures *f;
     const json_t *steps;
-    int64_t from_us, until_us;
+    const json_t *step;        /* NULL: before the first, or in a run without steps */
+    int64_t from_us, until_us; /* both belong to it, and perhaps also to its neighbours */
     json_t *rows;
 };
 
-static bool is_within(const struct telling *telling, int64_t at_us)
+static bool is_within(const struct telling *telling, struct raft_story_moment m)
 {
-    return at_us >= telling->from_us && at_us < telling->until_us;
+    return m.at_us >= telling->from_us && m.at_us <= telling->until_us &&
+           raft_steps_of(telling->steps, telling->f->effects.state.topology, m) == telling->step;
 }
 
 /* Takes both references. */
@@ -116,7 +117,7 @@ static void add_silent(json_t *rows, const struct topology *t, const struct raft
 static void add_latecomers(const struct telling *telling, const struct raft_story_election *e)
 {
     PROC_SET_EACH (id, e->answered) {
-        add_if_late(telling, id, e->at_us, e->answered_us[id.v]);
+        add_if_late(telling, id, e->began.at_us, e->answered_us[id.v]);
     }
 }
 
@@ -159,7 +160,7 @@ static const struct raft_story_election *join_repetitions(const struct telling *
         if (!proc_id_eq(next->candidate, e->candidate)) {
             continue;
         }
-        if (!is_repetition(e, next) || !is_within(telling, next->at_us) ||
+        if (!is_repetition(e, next) || !is_within(telling, next->began) ||
             raft_story_outcome(next, t, telling->f->end_us) != RAFT_STORY_LOST) {
             break;
         }
@@ -214,7 +215,8 @@ static void add_election(const struct telling *telling, const struct raft_story_
     if (last != e && is_hopeless(e)) {
         json_text_add(text, ", as it reaches no majority");
     } else {
-        json_text_add(text, " with %u of %u votes: ", members_count(votes), raft_story_voters(e));
+        json_text_add(text, " with %u of %u %s: ", members_count(votes), raft_story_voters(e),
+                      plural_of(raft_story_voters(e), "vote", "votes"));
         add_names(text, t, votes);
         if (outcome == RAFT_STORY_LOST && has_majority(e)) {
             add_why_in_vain(rows, e);
@@ -223,9 +225,12 @@ static void add_election(const struct telling *telling, const struct raft_story_
         add_latecomers(telling, e);
     }
 
-    /* The row of the step says that it is an order. */
+    /* The row of its own step says that it is an order. A server that hung obeys later. */
+    const bool is_own_order =
+        e->cause == RAFT_CAUSE_ORDER &&
+        strcmp(json_text_at(telling->step, "node"), topology_name(t, e->candidate)) == 0;
     const char *why = raft_fact_why_stands(e->cause);
-    if (why != NULL && e->cause != RAFT_CAUSE_ORDER) {
+    if (why != NULL && !is_own_order) {
         json_text_add(text, " (%s)", why);
     }
     add_silent(rows, t, e);
@@ -255,7 +260,7 @@ static void add_facts(const struct telling *telling, uint32_t from, uint32_t unt
         const char *node = topology_name(t, e->proc);
         char text[RAFT_FACT_LEN];
 
-        if (is_within(telling, e->at.us) && raft_story_tell(t, fact, text) &&
+        if (is_within(telling, raft_story_moment(e)) && raft_story_tell(t, fact, text) &&
             (e->reason == REASON_NONE || !has_row(telling->rows, node, text))) {
             add_row(telling->rows, json_string(node), json_text_of(text));
         }
@@ -296,7 +301,7 @@ static void add_requests(const struct telling *telling)
     const struct topology *t = telling->f->effects.state.topology;
     const struct raft_story *s = telling->f->story;
     for (const struct request *r = s->requests; r < s->requests + s->requests_n; r++) {
-        if (!is_within(telling, r->asked_us)) {
+        if (raft_steps_of_request(telling->steps, r) != telling->step) {
             continue;
         }
 
@@ -318,14 +323,17 @@ static void add_requests(const struct telling *telling)
 
 /* -- Logs. -- */
 
-static void add_terms(json_t *text, const struct raft_logs_terms *log)
+static void add_terms(json_t *text, const struct raft_logs_node *node)
 {
+    const struct raft_logs_terms *log = &node->log;
     int64_t first = max(log->first, 1);
     const char *separator = "";
     json_text_add(text, "[");
     if (first > 1) {
-        json_text_add(text, "%lld earlier", (long long)first - 1);
-        separator = ", ";
+        json_text_add(text, "%s up to entry %lld",
+                      node->compacted >= first - 1 ? "a snapshot" : "terms not kept",
+                      (long long)first - 1);
+        separator = "; ";
     }
 
     for (const struct raft_logs_run *run = log->runs; run < log->runs + log->runs_n; run++) {
@@ -380,11 +388,11 @@ static json_t *log_rows(const struct run_figures *f)
     const struct topology *t = f->effects.state.topology;
     json_t *rows = json_array();
 
-    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, raft_story_servers(f->story, t)) {
         const struct raft_logs_terms *log = &f->story->logs.nodes[id.v].log;
         const int64_t stored = f->effects.state.procs[id.v].raft.stored;
         json_t *text = json_string("");
-        add_terms(text, log);
+        add_terms(text, &f->story->logs.nodes[id.v]);
         json_text_add(text, " commit %lld",
                       (long long)max(f->effects.state.procs[id.v].raft.committed, 0));
         add_overwritten(text, &f->story->overwritten[id.v]);
@@ -480,7 +488,7 @@ static void add_elections(const struct telling *telling, bool amid_facts)
 
     for (uint32_t i = 0; i < s->elections_n; i++) {
         const struct raft_story_election *e = &s->elections[i];
-        if (told[i] || !is_within(telling, e->at_us)) {
+        if (told[i] || !is_within(telling, e->began)) {
             continue;
         }
 
@@ -502,8 +510,11 @@ static bool repeats_refusal(const struct telling *stretch, const char *result)
     const struct raft_story *s = stretch->f->story;
     for (uint32_t i = 0; i < s->facts_n; i++) {
         const struct event *e = &s->facts[i].event;
-        if (e->kind == EVENT_RAFT_CHANGE && e->reason != REASON_NONE &&
-            is_within(stretch, e->at.us) && strstr(result, e->text) != NULL) {
+        const bool is_passed_on =
+            e->kind == EVENT_RAFT_HANDOVER
+                ? strcmp(json_text_at(stretch->step, "step"), "lead") == 0
+                : e->kind == EVENT_RAFT_CHANGE && strstr(result, e->text) != NULL;
+        if (e->reason != REASON_NONE && is_passed_on && is_within(stretch, raft_story_moment(e))) {
             return true;
         }
     }
@@ -512,8 +523,9 @@ static bool repeats_refusal(const struct telling *stretch, const char *result)
 
 /* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
  * it caused nothing. */
-static void add_step(json_t *rows, struct telling stretch, const json_t *step_or_null)
+static void add_step(json_t *rows, struct telling stretch)
 {
+    const json_t *step_or_null = stretch.step;
     stretch.rows = json_array();
     add_elections(&stretch, true);
     add_requests(&stretch);
@@ -538,28 +550,30 @@ static void add_step(json_t *rows, struct telling stretch, const json_t *step_or
                 json_sprintf("  %-*s  %s", width, json_text_at(row, "label"),
                              json_text_at(row, "text")));
     }
-    json_decref(stretch.rows);
 
     const char *result = json_text_at(step_or_null, "result");
     if (number > 0 && result[0] != '\0' && !repeats_refusal(&stretch, result)) {
         add_row(rows, json_string(""), json_sprintf("  %s", result));
+    } else if (number > 0 && json_array_size(stretch.rows) == 0 &&
+               json_object_get(step_or_null, "step") != NULL) {
+        add_row(rows, json_string(""), json_string("  no effect shows before the next step"));
     }
+    json_decref(stretch.rows);
 }
 
 static json_t *step_rows(const struct telling *whole)
 {
     const json_t *played = raft_steps_played(whole->steps);
     struct telling stretch = *whole;
-    const json_t *step = NULL;
     json_t *rows = json_array();
 
     for (size_t i = 0; i <= json_array_size(played); i++) {
         const json_t *next = json_array_get(played, i);
         stretch.until_us = next != NULL ? raft_steps_began_us(next) : whole->until_us;
-        add_step(rows, stretch, step);
+        add_step(rows, stretch);
 
         stretch.from_us = stretch.until_us;
-        step = next;
+        stretch.step = next;
     }
     return rows;
 }
