@@ -67,10 +67,12 @@ rehome_library(sim
         sim_net_resend.c
         sim_proc.c
         sim_proc_trace.c
+        sim_proc_wipe.c
         sim_proc_world.c
         sim_raft.c
         sim_store.c
         sim_topology.c
+        sim_traps.c
         sim_ua.c
         sim_ua_call.c
         sim_ua_flow.c

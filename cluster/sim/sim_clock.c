@@ -2,6 +2,8 @@
 
 #include "node/base/minmax.h"
 
+#define QUARTZ_PPM_MAX 2000
+
 /* How far the clock is ahead: a triangle wave with slope drift_ppm, so time never goes back. */
 static int64_t gained(const struct sim_clock *c, int64_t true_us)
 {
@@ -32,7 +34,8 @@ int64_t sim_clock_true(const struct sim_clock *c, struct instant at)
 
     /* Invert the drift by fixed-point iteration; each round multiplies the error by the drift
      * rate. */
-    for (int i = 0; i < 3; i++) {
+    const int rounds = c->drift_ppm > QUARTZ_PPM_MAX ? 8 : 3;
+    for (int i = 0; i < rounds; i++) {
         guess = at.us - c->offset_us - gained(c, max(guess, 0));
     }
 

@@ -9,7 +9,7 @@
 #include "node/base/time.h"
 
 #define SIM_CLOCK_PERIOD_US INT64_C(120000000)
-#define SIM_CLOCK_PPM_MAX   2000
+#define SIM_CLOCK_PPM_MAX   100000
 /* 2026-01-01T00:00:00Z, the wall clock at true time 0. */
 #define SIM_CLOCK_WALL_US INT64_C(1767225600000000)
 

@@ -7,10 +7,8 @@
 #include "node/base/minmax.h"
 #include "node/base/wiped.h"
 #include "node/hub/turn.h"
-#include "node/process/icm.h"
 #include "node/process/node.h"
 #include "node/process/node_op.h"
-#include "node/replica/replica_rejoin.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -153,15 +151,23 @@ static void commit(void *context)
     sim_db_commit(p->store);
 }
 
-static void deliver(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+static void hand_over(struct sim_proc *p, enum link link, struct proc_id peer,
+                      const struct msg *msg)
 {
-    struct sim_proc *p = context;
     const struct audit_input input = {p->self, peer, link, msg};
 
     sim_proc_trace_message(p, peer, msg);
     audit_received(p->shared->audit, &input, p->turn.now);
     p->turn.process->message(p->turn.process->self, p->turn.now, link, peer, msg);
     audit_handled(p->shared->audit, &input);
+}
+
+static void deliver(void *context, enum link link, struct proc_id peer, const struct msg *msg)
+{
+    struct sim_proc *p = context;
+    if (link != LINK_MEMBER || !sim_traps_keep(&p->shared->traps, peer, p->self, msg)) {
+        hand_over(p, link, peer, msg);
+    }
 }
 
 static void deliver_media(void *context)
@@ -407,6 +413,13 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
 
     p->turn.now = now_of(p);
     dispatch_order(p, msg);
+    end_turn(p);
+}
+
+void sim_proc_late(struct sim_proc *p, struct proc_id from, const struct msg *msg)
+{
+    p->turn.now = now_of(p);
+    hand_over(p, LINK_MEMBER, from, msg);
     end_turn(p);
 }
 
@@ -722,44 +735,6 @@ void sim_proc_skew(struct sim_proc *p, int64_t skew_us)
         check_wall_clock(p);
         end_turn(p);
     }
-}
-
-static void replace_disk(struct sim_proc *p)
-{
-    audit_wiped(p->shared->audit, p->self);
-    sim_disk_free(&p->disk);
-    p->disk = sim_disk_new(rand_next(&p->rand));
-}
-
-void sim_proc_replace(struct sim_proc *p)
-{
-    sim_proc_stop(p);
-    replace_disk(p);
-    sim_proc_start(p);
-}
-
-void sim_proc_wipe(struct sim_proc *p)
-{
-    ASSERT(!p->alive);
-    if (p->kind == PROC_NODE) {
-        replace_disk(p);
-    } else {
-        sim_db_wipe(p->store);
-    }
-
-    p->wiped = true;
-    p->abstains = p->kind != PROC_PG;
-}
-
-bool sim_proc_abstains(const struct sim_proc *p)
-{
-    if (!p->abstains || !p->alive) {
-        return p->abstains;
-    }
-    if (p->kind == PROC_ICM) {
-        return mds_lacks_disk(&sim_life_parts(p->life).icm->mds);
-    }
-    return replica_rejoin_abstains(&sim_life_parts(p->life).node->member.replica);
 }
 
 struct sim_disk *sim_proc_disk(struct sim_proc *p)

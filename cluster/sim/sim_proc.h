@@ -15,6 +15,7 @@
 #include "cluster/sim/sim_media.h"
 #include "cluster/sim/sim_net.h"
 #include "cluster/sim/sim_raft_options.h"
+#include "cluster/sim/sim_traps.h"
 #include "cluster/sim/sim_wires.h"
 #include "proto/world.h"
 
@@ -28,6 +29,7 @@ struct sim_shared {
     struct sim_history history;
     struct rand_state rand;
     struct sim_raft_options raft;
+    struct sim_traps traps;
     struct audit *audit; /* may be NULL */
     void *context;
     /* Called with each answer (op_*) to an operator. May be NULL. */
@@ -68,6 +70,8 @@ bool sim_proc_waits(const struct sim_proc *p);
 
 /* Deliver a network event. Takes ownership of its packet. */
 void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event);
+/* Deliver a message that sim_traps has held. The process must run, and must not wait. */
+void sim_proc_late(struct sim_proc *p, struct proc_id from, const struct msg *msg);
 /* Deliver an operator's command. It is queued while the process hangs, and dropped if the process
  * is not alive. */
 void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command);

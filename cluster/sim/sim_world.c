@@ -108,7 +108,8 @@ static struct sim_clock draw_clock(struct sim_world *w, enum proc_kind kind)
     /* A fleet's call log is the reference for the checkers, so its clock shows true time. */
     if (kind != PROC_FLEET && !w->config.true_clocks) {
         clock.offset_us = rand_between(&w->shared.rand, 0, OFFSET_MAX_US);
-        clock.drift_ppm = rand_between(&w->shared.rand, 0, DRIFT_PPM_MAX);
+        clock.drift_ppm =
+            rand_between(&w->shared.rand, 0, max(w->config.drift_ppm, (uint32_t)DRIFT_PPM_MAX));
     }
     return clock;
 }
@@ -158,6 +159,7 @@ struct sim_world *sim_world_new(const struct sim_world_config *config)
     w->phones = sim_phones_new(g, config->seed << 32 | config->seed >> 32, config->sip_vices);
 
     sim_members_init(&w->members, g, w->procs);
+    g->traps = (struct sim_traps){.heap = &g->heap, .procs = w->procs};
     sim_orders_init(&w->member_orders, g, w->procs);
     sim_probe_init(&w->probe, &(struct sim_probe_config){.topology = config->topology,
                                                          .heap = &g->heap,
@@ -193,6 +195,7 @@ void sim_world_free(struct sim_world **world)
 
     sim_era_deinit(&w->era);
     audit_free(&w->shared.audit);
+    sim_traps_deinit(&w->shared.traps);
     sim_orders_deinit(&w->member_orders);
     sim_phones_free(&w->phones);
     sim_wires_free(&w->shared.wires);
@@ -327,6 +330,11 @@ void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,
         e.value2 = copy.number;
     }
     sim_world_trace_guest(w, &e);
+}
+
+struct sim_traps *sim_world_traps(struct sim_world *w)
+{
+    return &w->shared.traps;
 }
 
 void sim_world_traffic(struct sim_world *w, uint32_t agents_mps, uint32_t phones_mps)

@@ -19,6 +19,7 @@ struct sim_world_config {
     uint64_t seed;
     bool keep;              /* store the history; else only its digest */
     bool true_clocks;       /* no drift and no offsets */
+    uint32_t drift_ppm;     /* the most that a clock drifts, if that is more than a quartz does */
     bool sip_vices;         /* some SIP phones misbehave */
     bool start_together;    /* so no first connection fails and waits for its retry */
     enum audit_scope audit; /* make the check of audit/audit.h */
@@ -58,6 +59,8 @@ bool sim_world_recover(struct sim_world *w, struct proc_id survivor, uint64_t re
 
 enum sim_world_tamper { SIM_WORLD_DROP, SIM_WORLD_DELAY, SIM_WORLD_DUPLICATE };
 
+/* For the other messages between the nodes. */
+struct sim_traps *sim_world_traps(struct sim_world *w);
 /* Change a Raft message that sim_net_flight_next has found. `by_us` is the delay of the message,
  * or of its copy. */
 void sim_world_tamper(struct sim_world *w, enum sim_world_tamper how,

@@ -91,7 +91,9 @@ static int find_process(struct scenario_step_state *st, struct scenario_fault *r
                                    .how = step->how != FAULT_NONE ? step->how : st->trigger->how,
                                    .service = own ? step->service : st->trigger->service,
                                    .wipe = step->wipe};
-    if (step->by.us > 0) {
+    if (ret->how == FAULT_DISK_STALL) {
+        ret->until_us = scenario_step_now_us(st) + step->by.us;
+    } else if (step->by.us > 0) {
         text_add(ret->params.of[FAULT_PARAMS_LATENCY], FAULT_PARAMS_LEN, "%s",
                  scenario_time_of(step->by.us).text);
     }
@@ -112,16 +114,22 @@ static int find_process(struct scenario_step_state *st, struct scenario_fault *r
 
 static const char *state_of(const struct scenario_fault *f)
 {
-    if (f->how == FAULT_DISK_SLOW) {
+    switch ((int)f->how) {
+    case FAULT_DISK_SLOW:
         return "has a slow disk";
-    }
-    if (f->how == FAULT_HANG) {
+    case FAULT_DISK_STALL:
+        return "has a stalled disk";
+    case FAULT_DISK_FULL:
+        return "has a full disk";
+    case FAULT_DISK_ERROR:
+        return "has a failing disk";
+    case FAULT_HANG:
         return "hangs";
-    }
-    if (f->how == FAULT_UNPLUG) {
+    case FAULT_UNPLUG:
         return "is unplugged";
+    default:
+        return f->wipe ? "is down, and has lost its disk" : "is down";
     }
-    return f->wipe ? "is down, and has lost its disk" : "is down";
 }
 
 static void add_cut(struct scenario_step_state *st, const struct cut *cut, const char *fate)
@@ -141,9 +149,14 @@ static void add_healed(struct scenario_step_state *st, const struct scenario_fau
         return;
     }
 
+    const char *state = "is back";
+    if (f->how == FAULT_DISK_SLOW) {
+        state = "has a fast disk again";
+    } else if (fault_row(f->how)->target == FAULT_TARGET_DISK) {
+        state = "has a sound disk again";
+    }
     text_add(st->result, sizeof st->result, "%s %s",
-             topology_name(&st->cluster->topology, f->target),
-             f->how == FAULT_DISK_SLOW ? "has a fast disk again" : "is back");
+             topology_name(&st->cluster->topology, f->target), state);
 }
 
 /* -- The steps. -- */

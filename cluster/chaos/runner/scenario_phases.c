@@ -278,7 +278,7 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     scenario_pace_init(st);
     if (st->pace.is_on && p->source == NULL) {
         p->played = json_array();
-        p->orders = json_array();
+        p->pending = json_array();
         st->requests = json_array();
     }
     if (!p->quiet) {
@@ -337,8 +337,8 @@ void scenario_phases_free(struct scenario_phases *p)
     p->state.requests = NULL;
     free(p->state.played);
     p->state.played = NULL;
-    json_decref(p->orders);
-    p->orders = NULL;
+    json_decref(p->pending);
+    p->pending = NULL;
     scenario_compile_free(&p->compiled);
     scenario_lesson_deinit(&p->state.lesson);
 }

@@ -23,7 +23,7 @@ struct scenario_phases {
     bool quiet;           /* print nothing about steps that succeed */
     json_t *failed;       /* failed steps, as checks of the verdict */
     json_t *played;       /* in a cluster that has only Raft: each step, for the answer */
-    json_t *orders;       /* of those steps, the changes of the members, as [step, order] */
+    json_t *pending;      /* those whose results come later, as [step, order, trap] */
     const char *phase;    /* of the current step */
     uint32_t number;      /* of that step under `when`, from 1; 0 in another phase */
     bool unjudged; /* a `given` step failed, or a step was impossible: the run proves nothing */

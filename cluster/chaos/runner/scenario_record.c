@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_members.h"
+#include "cluster/chaos/runner/scenario_tamper.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/text/json_text.h"
@@ -75,20 +76,25 @@ void scenario_record_played(struct scenario_phases *p, const struct scenario_ste
     }
 
     json_array_append_new(p->played, one);
-    if (st->order != 0) {
-        json_array_append_new(p->orders, json_pack("[O, i]", one, (int)st->order));
+    if (st->order != 0 || st->trap != 0) {
+        json_array_append_new(p->pending,
+                              json_pack("[O, i, i]", one, (int)st->order, (int)st->trap));
     }
 }
 
-/* A change of the members may end long after its step, so its result is taken last. */
-static void add_results_of_orders(const struct scenario_phases *p)
+/* A change of the members may end long after its step, and a trap catches its message later. So
+ * their results are taken last. */
+static void add_pending_results(const struct scenario_phases *p)
 {
-    for (size_t i = 0; i < json_array_size(p->orders); i++) {
-        const json_t *pair = json_array_get(p->orders, i);
-        const uint32_t order = (uint32_t)json_integer_value(json_array_get(pair, 1));
-        char result[CLUSTER_STATUS_WHY_LEN];
-        json_object_set_new(json_array_get(pair, 0), "result",
-                            json_text_of(scenario_members_result(&p->state, order, result)));
+    for (size_t i = 0; i < json_array_size(p->pending); i++) {
+        const json_t *item = json_array_get(p->pending, i);
+        const uint32_t order = (uint32_t)json_integer_value(json_array_get(item, 1));
+        const uint32_t trap = (uint32_t)json_integer_value(json_array_get(item, 2));
+
+        char room[CLUSTER_STATUS_WHY_LEN];
+        const char *result = order != 0 ? scenario_members_result(&p->state, order, room)
+                                        : scenario_tamper_result(&p->state, trap, room);
+        json_object_set_new(json_array_get(item, 0), "result", json_text_of(result));
     }
 }
 
@@ -152,7 +158,7 @@ json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or
     }
 
     if (p->played != NULL) {
-        add_results_of_orders(p);
+        add_pending_results(p);
         json_object_set(steps, "played", p->played);
         json_object_set(steps, "requests", st->requests);
     }

@@ -616,6 +616,7 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
         .start_together = options->scenario->start_together,
         .audit = s->setup.unaudited != NULL ? AUDIT_NONE : scope_of(s),
         .sip_vices = options->topology == NULL && scenario_has_site(options->scenario),
+        .drift_ppm = options->scenario->drift_percent * 10000,
         .lookups = s->setup.lookups,
         .delay_min = {DELAY_MIN},
         .delay_max = {DELAY_MAX},

@@ -277,7 +277,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->mark = SCENARIO_STEP_OK;
     st->counted = st->saw_leg = st->is_delivered = st->got_other_answer = false;
     st->subject = (struct proc_id){0};
-    st->order = 0;
+    st->order = st->trap = 0;
     st->resting = 0;
     st->overtime.us = 0;
     st->wait.until_us = 0;

@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/sim/sim_world.h"
+#include "cluster/terminal/text.h"
 #include "node/base/plural.h"
 #include "node/base/proc_set.h"
 
@@ -44,8 +45,49 @@ static int tamper(struct scenario_step_state *st, enum sim_world_tamper how, con
     return outcome_error(OUTCOME_NO, NULL, "no message is in flight for '%s'", step->whom.words);
 }
 
+/* A step with `of` sets a trap. */
+static int set_trap(struct scenario_step_state *st, bool lets_pass)
+{
+    struct cut sides = {.from = 0};
+    st->ops->survey(st->ops->context, st->cluster_status);
+    TRY(scenario_whom_find_sides(&st->step->whom, &st->cluster->topology, st->cluster_status,
+                                 &sides));
+
+    const struct sim_traps_one trap = {.prey = st->step->of,
+                                       .from = sides.from,
+                                       .to = sides.to,
+                                       .lets_pass = lets_pass,
+                                       .late_us = st->step->by.us};
+    st->trap = 1 + sim_traps_set(sim_world_traps(st->ops->world), &trap);
+    scenario_pace_delayed(st, st->step->by.us);
+    return OUTCOME_DONE;
+}
+
+const char *scenario_tamper_result(const struct scenario_step_state *st, uint32_t trap,
+                                   char ret[CLUSTER_STATUS_WHY_LEN])
+{
+    const struct topology *t = &st->cluster->topology;
+    const struct sim_traps_one *one = &sim_world_traps(st->ops->world)->all[trap - 1];
+    if (!one->has_caught) {
+        return "no such message came";
+    }
+
+    const char *fate = "dropped";
+    if (one->late_us > 0) {
+        fate = one->lets_pass ? "duplicated" : "delayed";
+    }
+    ret[0] = '\0';
+    text_add(ret, CLUSTER_STATUS_WHY_LEN, "the next %s from %s to %s is %s", msg_name(one->kind),
+             topology_name(t, one->sender), topology_name(t, one->receiver), fate);
+    return ret;
+}
+
 int scenario_tamper_drop(struct scenario_step_state *st)
 {
+    if (st->step->of != SIM_TRAPS_NOTHING) {
+        return set_trap(st, false);
+    }
+
     struct cut sides;
     TRY(tamper(st, SIM_WORLD_DROP, "dropped", &sides));
     scenario_pace_dropped(st, sides.from, sides.to);
@@ -54,6 +96,10 @@ int scenario_tamper_drop(struct scenario_step_state *st)
 
 int scenario_tamper_delay(struct scenario_step_state *st)
 {
+    if (st->step->of != SIM_TRAPS_NOTHING) {
+        return set_trap(st, false);
+    }
+
     struct cut sides;
     TRY(tamper(st, SIM_WORLD_DELAY, "delayed", &sides));
     scenario_pace_delayed(st, st->step->by.us);
@@ -62,6 +108,10 @@ int scenario_tamper_delay(struct scenario_step_state *st)
 
 int scenario_tamper_duplicate(struct scenario_step_state *st)
 {
+    if (st->step->of != SIM_TRAPS_NOTHING) {
+        return set_trap(st, true);
+    }
+
     struct cut sides;
     TRY(tamper(st, SIM_WORLD_DUPLICATE, "duplicated", &sides));
     scenario_pace_delayed(st, st->step->by.us);

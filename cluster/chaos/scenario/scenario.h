@@ -12,6 +12,7 @@
 #include "cluster/lab/fault/cut.h"
 #include "cluster/lab/fault/fault_params.h"
 #include "cluster/sim/sim_bug.h"
+#include "cluster/sim/sim_traps.h"
 #include "cluster/terminal/outcome.h"
 #include "node/base/err.h"
 #include "node/base/fault.h"
@@ -61,7 +62,8 @@ enum scenario_field {
     SCENARIO_FIELD_NUMBER = 1 << 16,
     SCENARIO_FIELD_VALUE = 1 << 17,
     SCENARIO_FIELD_READ = 1 << 18,
-    SCENARIO_FIELD_WIPE = 1 << 19
+    SCENARIO_FIELD_WIPE = 1 << 19,
+    SCENARIO_FIELD_OF = 1 << 20
 };
 #define SCENARIO_FIELDS_BREAK                                                                    \
     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_HOW | SCENARIO_FIELD_SERVICE | SCENARIO_FIELD_WIPE | \
@@ -70,7 +72,7 @@ enum scenario_field {
 
 #define SCENARIO_FIELDS_FLAP     (SCENARIO_FIELD_SIDES | SCENARIO_FIELD_COUNT)
 #define SCENARIO_FIELDS_HEAL     (SCENARIO_FIELD_TARGET | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_HOW)
-#define SCENARIO_FIELDS_MESSAGES (SCENARIO_FIELD_MESSAGE | SCENARIO_FIELD_SIDES)
+#define SCENARIO_FIELDS_MESSAGES (SCENARIO_FIELD_MESSAGE | SCENARIO_FIELD_SIDES | SCENARIO_FIELD_OF)
 #define SCENARIO_FIELDS_FORWARD  (SCENARIO_FIELD_NUMBER | SCENARIO_FIELD_VALUE)
 #define SCENARIO_FIELDS_QUESTION (SCENARIO_FIELD_CHOICES | SCENARIO_FIELD_ANSWER)
 
@@ -109,7 +111,7 @@ enum scenario_effect {
       "enough to go on")                                                                           \
     X(BREAK, break, NOTHING, FAULT, 0, SCENARIO_FIELDS_BREAK,                                      \
       "break `target`; omitted fields come from the scenario and its trigger; in the simulation, " \
-      "`wipe` also takes its disk, and `how: disk_slow` makes each sync longer `by` a time")       \
+      "`wipe` also takes its disk, and `how` may be a fault of the disk")                          \
     X(CUT, cut, NOTHING, FAULT, SCENARIO_FIELD_SIDES, SCENARIO_FIELDS_CUT,                         \
       "cut the network between two `sides`; `net`, `reject` and `one_way` work like the options "  \
       "of `rehome partition`")                                                                     \
@@ -196,7 +198,9 @@ enum scenario_effect {
       "make the standby `target` a voter, and wait until that is committed")                       \
     X(DROP, drop, NOTHING, MESSAGES, 0, SCENARIO_FIELDS_MESSAGES,                                  \
       "drop the Raft message with the number `message`, or all that are in flight from the first " \
-      "of two `sides` to the second (simulation only)")                                            \
+      "of two `sides` to the second; with `of`, the next message of `reads`, `leases` or "         \
+      "`writes` "                                                                                  \
+      "between them (simulation only)")                                                            \
     X(DELAY, delay, NOTHING, MESSAGES, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,                \
       "like `drop`, but the messages arrive late, after the time `by`")                            \
     X(DUPLICATE, duplicate, NOTHING, MESSAGES, SCENARIO_FIELD_BY, SCENARIO_FIELDS_MESSAGES,        \
@@ -244,6 +248,7 @@ struct scenario_step {
     char number[NUMBER_LEN], value[NUMBER_LEN];
     enum scenario_read read;
     uint32_t message;
+    enum sim_traps_prey of;
     struct scenario_time by;
     char choices[SCENARIO_TEXT_LEN], answer[SCENARIO_TEXT_LEN];
     char under[NAME_LEN]; /* the only value of the policy `partition` under which it is played */
@@ -412,6 +417,7 @@ struct scenario {
     struct scenario_time raft_latency;
     uint32_t raft_batch;
     enum sim_bug raft_bug;
+    uint32_t drift_percent; /* the most that a clock runs fast or slow */
     struct scenario_log *logs;
     uint32_t logs_count;
     char seed[NAME_LEN];          /* the default seed for `rehome sim`; may be "" */

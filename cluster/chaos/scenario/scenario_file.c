@@ -8,6 +8,7 @@
 #include "cluster/chaos/scenario/scenario_site.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/check/check.h"
+#include "cluster/sim/sim_clock.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
@@ -124,6 +125,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("raft_batch", MAYBE, struct scenario, raft_batch),   \
     CYAML_FIELD_ENUM("raft_bug", CYAML_FLAG_STRICT | MAYBE, struct scenario, raft_bug, \
                      bug_words, COUNT(bug_words)),                        \
+    CYAML_FIELD_UINT("drift_percent", MAYBE, struct scenario, drift_percent), \
     LIST(logs, MAYBE, scenario_logs_schema, NODES_MAX),                   \
     LIST(actions, MAYBE, scenario_steps_schema, SCENARIO_ACTIONS_MAX)
 #define SCENARIO_FIELDS(frame)                                                       \
@@ -183,11 +185,12 @@ static void judge_backends(struct yaml_file *f, const struct scenario *s,
             yaml_file_complain(f, at, nearest_likely(&near),
                                "backend '%s' is not one of local, netns, sim", s->backends[i]);
         } else if (needs.simulation && strcmp(s->backends[i], "sim") != 0) {
-            yaml_file_complain(f, at, "write `backends: [sim]`",
-                               "the backend %s cannot play this file: actions, raft_bug, logs, the "
-                               "steps drop, delay, duplicate, until and recover, and steps with "
-                               "at, wipe or disk_slow need the simulation",
-                               s->backends[i]);
+            yaml_file_complain(
+                f, at, "write `backends: [sim]`",
+                "the backend %s cannot play this file: actions, raft_bug, drift_percent, logs, the "
+                "steps drop, delay, duplicate, until and recover, and steps with "
+                "at, wipe or a fault of the disk need the simulation",
+                s->backends[i]);
         } else if (needs.cuts && strcmp(s->backends[i], words[0]) == 0) {
             yaml_file_complain(f, at, "take it out of this list",
                                "the backend local has no networks that could be cut");
@@ -414,6 +417,7 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
     judge_delay(f, "raft_latency", &s->raft_latency);
     judge_delay(f, "link_latency", &s->link_latency);
     judge_delay(f, "link_jitter", &s->link_jitter);
+    judge_rate(f, "drift_percent", s->drift_percent, SIM_CLOCK_PPM_MAX / 10000);
     if (s->fickle_percent > 100) {
         yaml_file_complain(f, yaml_file_at(f, "fickle_percent"), "for example 10",
                            "fickle_percent must be from 0 to 100");
@@ -448,7 +452,8 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     struct scenario_steps_needs needs = scenario_steps_judge(f, s);
     const bool delays = s->link_latency.us > 0 || s->link_jitter.us > 0;
     needs.cuts = scenario_entries_judge(f, s) || needs.cuts || delays;
-    needs.simulation = needs.simulation || s->raft_bug != SIM_BUG_NONE || s->logs_count > 0;
+    needs.simulation = needs.simulation || s->raft_bug != SIM_BUG_NONE || s->logs_count > 0 ||
+                       s->drift_percent > 0;
     if (needs.cuts && !has_key(f, "backends") && s->backends_count > 1) {
         scenario_file_drop_local(s);
     }

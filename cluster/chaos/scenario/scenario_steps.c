@@ -17,13 +17,18 @@ static const cyaml_strval_t step_words[] = {SCENARIO_STEP_MAP(STEP_WORD)};
 static const cyaml_strval_t service_words[] = {{"none", SERVICE_NONE},
                                                {"callmanager", SERVICE_CALLMANAGER},
                                                {"ctimanager", SERVICE_CTIMANAGER}};
+#define DISK_FAULTS(X)         \
+    X(DISK_SLOW, disk_slow, 0) \
+    X(DISK_STALL, disk_stall, 0) X(DISK_FULL, disk_full, 0) X(DISK_ERROR, disk_error, 0)
 #define HOW_WORD(name, word, ...) {#word, FAULT_##name},
-static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD)
-                                               HOW_WORD(DISK_SLOW, disk_slow, 0)};
+static const cyaml_strval_t how_words[] = {FAULT_PROCESS_MAP(HOW_WORD) DISK_FAULTS(HOW_WORD)};
 #undef HOW_WORD
 static const cyaml_strval_t net_words[] = {{"visible", CUT_VISIBLE}, {"private", CUT_PRIVATE}};
 static const cyaml_strval_t write_words[] = {{"config", SCENARIO_WRITE_CONFIG},
                                              {"forward", SCENARIO_WRITE_FORWARD}};
+
+static const cyaml_strval_t of_words[] = {
+    {"reads", SIM_TRAPS_READS}, {"leases", SIM_TRAPS_LEASES}, {"writes", SIM_TRAPS_WRITES}};
 
 const cyaml_strval_t scenario_steps_reads[2] = {{"local", SCENARIO_READ_LOCAL},
                                                 {"linearizable", SCENARIO_READ_LINEARIZABLE}};
@@ -49,6 +54,8 @@ static const cyaml_schema_field_t step_fields[] = {
     CYAML_FIELD_BOOL("one_way", MAYBE, struct scenario_step, one_way),
     CYAML_FIELD_BOOL("wipe", MAYBE, struct scenario_step, wipe),
     CYAML_FIELD_UINT("message", MAYBE, struct scenario_step, message),
+    CYAML_FIELD_ENUM("of", CYAML_FLAG_STRICT | MAYBE, struct scenario_step, of, of_words,
+                     COUNT(of_words)),
     CYAML_FIELD_STRING("by", MAYBE, struct scenario_step, by.text, 1),
     CYAML_FIELD_STRING("choices", MAYBE, struct scenario_step, choices, 1),
     CYAML_FIELD_STRING("answer", MAYBE, struct scenario_step, answer, 1),
@@ -88,7 +95,8 @@ static const struct {
               {SCENARIO_FIELD_NUMBER, "number"},
               {SCENARIO_FIELD_VALUE, "value"},
               {SCENARIO_FIELD_READ, "read"},
-              {SCENARIO_FIELD_WIPE, "wipe"}};
+              {SCENARIO_FIELD_WIPE, "wipe"},
+              {SCENARIO_FIELD_OF, "of"}};
 
 #define STEP_ROW(name, word, need, effect, must, may, meaning) \
     {SCENARIO_REQUIRES_##need, SCENARIO_EFFECT_##effect, must, (must) | (may)},
@@ -116,6 +124,9 @@ enum scenario_requires scenario_steps_need(const struct scenario *s,
 enum scenario_effect scenario_steps_effect(const struct scenario *s,
                                            const struct scenario_step *step)
 {
+    if (step->of != SIM_TRAPS_NOTHING) {
+        return SCENARIO_EFFECT_FAULT;
+    }
     return scenario_steps_is_local_read(s, step) ? SCENARIO_EFFECT_NONE : rows[step->step].effect;
 }
 
@@ -170,6 +181,7 @@ const char *scenario_steps_line(const struct scenario_step *step, char ret[SCENA
     add_field(ret, "how", step->how != FAULT_NONE ? fault_word(step->how) : "");
     add_field(ret, "one_way", step->one_way ? "true" : "");
     add_field(ret, "wipe", step->wipe ? "true" : "");
+    add_field(ret, "of", step->of != SIM_TRAPS_NOTHING ? of_words[step->of - 1].str : "");
     add_time(ret, "by", &step->by);
     if (step->step == SCENARIO_LOOK_ON) {
         add_time(ret, "within", &step->within);
@@ -287,10 +299,12 @@ static void judge_service(struct yaml_file *f, const char *list, uint32_t i, enu
 static void judge_break(const struct place *p)
 {
     const struct scenario_step *step = p->step;
-    if ((step->how == FAULT_DISK_SLOW) != (scenario_time_is_set(&step->by))) {
-        yaml_file_complain(p->file, node_of(p, scenario_time_is_set(&step->by) ? "by" : "how"),
+    const bool takes_time = step->how == FAULT_DISK_SLOW || step->how == FAULT_DISK_STALL;
+    if (takes_time != scenario_time_is_set(&step->by)) {
+        yaml_file_complain(p->file, node_of(p, takes_time ? "how" : "by"),
                            "for example `how: disk_slow, by: 20ms`",
-                           "in the step break, `how: disk_slow` and `by` go together");
+                           "in the step break, `how: %s` and `by` go together",
+                           fault_word(takes_time ? step->how : FAULT_DISK_SLOW));
     }
     if (step->wipe && step->how != FAULT_CRASH && step->how != FAULT_POWER) {
         yaml_file_complain(p->file, node_of(p, "wipe"), "write `how: crash` or `how: power`",
@@ -333,6 +347,10 @@ static void judge_fields(const struct place *p)
     if (scenario_is_tampering(step) && (step->message != 0) == (step->sides[0] != '\0')) {
         yaml_file_complain(p->file, node_of(p, "message"), NULL,
                            "the step %s needs either message or sides", word);
+    }
+    if (step->of != SIM_TRAPS_NOTHING && step->message != 0) {
+        yaml_file_complain(p->file, node_of(p, "of"), "write `sides` in place of `message`",
+                           "only the messages of Raft itself have numbers");
     }
     if (step->answer[0] != '\0' && !has_answer(step)) {
         yaml_file_complain(p->file, node_of(p, "answer"), NULL, "'%s' is not one of the choices",
@@ -461,6 +479,11 @@ static void judge_action(const struct place *p)
     }
 }
 
+static bool is_of_disk(enum fault_kind how)
+{
+    return how != FAULT_NONE && fault_row(how)->target == FAULT_TARGET_DISK;
+}
+
 static void judge_list(struct yaml_file *f, const char *list, const struct scenario_step *steps,
                        uint32_t n, bool is_terse, struct scenario_steps_needs *needs)
 {
@@ -484,7 +507,7 @@ static void judge_list(struct yaml_file *f, const char *list, const struct scena
         needs->cuts = needs->cuts || step->step == SCENARIO_CUT || step->step == SCENARIO_FLAP;
         needs->simulation = needs->simulation || actions || scenario_is_tampering(step) ||
                             step->step == SCENARIO_UNTIL || step->step == SCENARIO_RECOVER ||
-                            step->wipe || step->how == FAULT_DISK_SLOW;
+                            step->wipe || is_of_disk(step->how);
     }
 }
 

@@ -31,8 +31,8 @@ const char *scenario_steps_text(const struct scenario_step *step);
 const char *scenario_steps_line(const struct scenario_step *step,
                                 char ret[SCENARIO_STEPS_LINE_LEN]);
 bool scenario_steps_is_local_read(const struct scenario *s, const struct scenario_step *step);
-/* These two give the step's row, except that a local read only looks, and that a step which
- * concerns one node alone needs no leader. */
+/* These two give the step's row, except that a local read only looks, that a step which
+ * concerns one node alone needs no leader, and that a step with `of` only sets a trap. */
 enum scenario_requires scenario_steps_need(const struct scenario *s,
                                            const struct scenario_step *step);
 enum scenario_effect scenario_steps_effect(const struct scenario *s,
