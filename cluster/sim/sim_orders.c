@@ -97,7 +97,7 @@ static void ask(struct sim_orders *s, struct sim_orders_one *o, struct replica *
 /* Only the election that the handover has begun, in the next term, gives the order a new leader. */
 static void follow_handover(struct sim_orders *s, struct sim_orders_one *o)
 {
-    PROC_SET_EACH (id, design_kind(s->shared->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(s->shared->topology)) {
         const struct replica *r = leader_at(s, id);
         if (r == NULL || r->raft.current_term <= o->term) {
             continue;

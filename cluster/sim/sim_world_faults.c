@@ -217,7 +217,7 @@ static bool has_disk(const struct sim_world *w, struct proc_id target)
 /* If most voters lost their disks, an operator would have to choose what to give up. */
 static bool may_wipe_node(const struct sim_world *w, struct proc_id node)
 {
-    const uint64_t nodes = design_kind(w->config.topology, PROC_NODE);
+    const uint64_t nodes = design_nodes(w->config.topology);
     uint64_t kept = nodes & ~proc_set_of(node);
     PROC_SET_EACH (id, nodes) {
         if (sim_proc_abstains(w->procs[id.v])) {

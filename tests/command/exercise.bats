@@ -177,9 +177,9 @@ refused() {
         '  - {step: heal}' '  - {step: time_out, target: S2}' '  - {step: break, target: S3}' '  - {step: write, target: S2}' \
         '  - {step: write, target: S2}' '  - {step: snapshot}' '  - {step: heal}' '  - {step: remove, target: S3}'
     run -0 play
-    [[ "$output" == *"S1 answers only during the later step \`heal\`"*" heal"*"S1  steps down, as it meets term 3"* ]]
-    [[ "$output" == *"S2 leads, and a leader has no election timer"*"S2  takes a snapshot up to entry 5"* ]]
-    [[ "$output" == *"S3  installs the leader's snapshot up to entry 5"*"remove S3"*"S3 is a spare"* ]]
+    [[ "$output" == *"S1 answers only during the later step \`heal\`"*" heal"*"S1  steps down: it has seen term 3"* ]]
+    [[ "$output" == *"S2 leads, and a leader has no election timer"*"S2  has taken a snapshot of the state at entry 5, by order"* ]]
+    [[ "$output" == *"S3  has installed a snapshot of the state at entry 5"*"remove S3"*"S3 is a spare"* ]]
 }
 
 # bats test_tags=computes

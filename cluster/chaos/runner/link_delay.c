@@ -24,7 +24,7 @@ void link_delay_simulate(const struct scenario *s, struct sim_world *world)
         return;
     }
 
-    const uint64_t nodes = design_kind(sim_world_topology(world), PROC_NODE);
+    const uint64_t nodes = design_nodes(sim_world_topology(world));
     const struct sim_net_slow slow = {.latency_us = link_delay_mean_us(s),
                                       .jitter_us = jitter_us_of(s)};
     PROC_SET_EACH (from, nodes) {

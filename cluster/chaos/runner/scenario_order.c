@@ -33,6 +33,10 @@ int scenario_order_send(struct scenario_step_state *st, struct proc_id node,
     if (done.reason != REASON_NONE) {
         st->mark = SCENARIO_STEP_SENT;
     }
+    if (st->cluster_status->procs[node.v - 1].state == CLUSTER_STATUS_HUNG) {
+        scenario_step_result(st, "the order waits, because %s hangs",
+                             topology_name(&st->cluster->topology, node));
+    }
     return OUTCOME_DONE;
 }
 
@@ -87,7 +91,7 @@ int scenario_order_register(struct scenario_step_state *st)
 static uint64_t reached_nodes(const struct scenario_step_state *st)
 {
     uint64_t nodes = 0;
-    PROC_SET_EACH (id, design_kind(&st->cluster->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(&st->cluster->topology)) {
         if (st->cluster_status->procs[id.v - 1].state == CLUSTER_STATUS_UP) {
             nodes |= proc_set_of(id);
         }

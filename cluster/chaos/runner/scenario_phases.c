@@ -81,6 +81,7 @@ static int play_step(struct scenario_phases *p, const struct scenario_step *step
 {
     struct scenario_step_state *st = &p->state;
     const int64_t at_us = scenario_step_now_us(st);
+    json_t *after = scenario_record_instant(p);
     scenario_pace_begin(st, step);
 
     int code = attempt(st, step, do_step);
@@ -105,7 +106,7 @@ static int play_step(struct scenario_phases *p, const struct scenario_step *step
         scenario_step_result(st, "%s", st->why);
     }
     if (p->played != NULL) {
-        scenario_record_played(p, step, at_us);
+        scenario_record_played(p, step, at_us, after);
     }
     st->step = NULL;
     return code;

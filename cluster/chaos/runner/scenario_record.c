@@ -6,6 +6,7 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/text/json_text.h"
+#include "cluster/sim/sim_world.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
@@ -54,8 +55,31 @@ void scenario_record_step(struct scenario_phases *p, const struct scenario_step 
     }
 }
 
+json_t *scenario_record_instant(const struct scenario_phases *p)
+{
+    const struct sim_world *world = p->state.ops->world;
+    if (p->played == NULL || world == NULL) {
+        return NULL;
+    }
+
+    const struct sim_history *h = sim_world_recording(world);
+    json_t *last = NULL;
+    for (size_t i = h->events_n; i-- > 0 && h->events[i].at.us == sim_world_now(world);) {
+        const struct event *e = &h->events[i];
+        const char *name = topology_name(&p->state.cluster->topology, e->proc);
+        if (last == NULL) {
+            last = json_object();
+        }
+        if (json_object_get(last, name) == NULL) {
+            json_object_set_new(
+                last, name, json_pack("[I, I]", (json_int_t)e->incarnation.v, (json_int_t)e->seq));
+        }
+    }
+    return last;
+}
+
 void scenario_record_played(struct scenario_phases *p, const struct scenario_step *step,
-                            int64_t at_us)
+                            int64_t at_us, json_t *after)
 {
     const struct scenario_step_state *st = &p->state;
     char line[SCENARIO_STEPS_LINE_LEN];
@@ -64,15 +88,16 @@ void scenario_record_played(struct scenario_phases *p, const struct scenario_ste
                   "step", scenario_steps_word(step), "text",
                   json_text_of(scenario_steps_line(step, line)), "at_us", (json_int_t)at_us);
 
+    json_object_set_new(one, "requests", json_integer((json_int_t)json_array_size(st->requests)));
+    if (after != NULL) {
+        json_object_set_new(one, "after", after);
+    }
     if (proc_id_some(st->subject)) {
         json_object_set_new(one, "node",
                             json_text_of(topology_name(&st->cluster->topology, st->subject)));
     }
     if (st->result[0] != '\0') {
         json_object_set_new(one, "result", json_text_of(st->result));
-    }
-    if (scenario_step_has(step, SCENARIO_STEP_HANDS_OVER)) {
-        json_object_set_new(one, "hands_over_us", json_integer(max(st->pace.led_us, at_us)));
     }
 
     json_array_append_new(p->played, one);

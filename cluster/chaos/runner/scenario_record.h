@@ -9,7 +9,10 @@
 void scenario_record_step(struct scenario_phases *p, const struct scenario_step *step, int code);
 /* Keep a step that began at `at_us` for the answer of an exercise (raft_steps.h). */
 void scenario_record_played(struct scenario_phases *p, const struct scenario_step *step,
-                            int64_t at_us);
+                            int64_t at_us, json_t *after);
+/* The events that the nodes have logged at this very instant, for `after`; NULL if there are none.
+ * A new reference, which scenario_record_played takes. */
+json_t *scenario_record_instant(const struct scenario_phases *p);
 
 /* The lesson as it was played, {title, steps, branch, setup}, as a new reference; NULL if there
  * were no texts. */

@@ -176,7 +176,6 @@ void scenario_rest_await_leader(struct scenario_step_state *st)
         if (st->pace.is_on) {
             (void)scenario_rest_await(st);
         }
-        st->pace.led_us = scenario_step_now_us(st);
     }
 }
 

@@ -216,7 +216,7 @@ static void peek(void *context, struct cluster_status *ret)
     const struct topology *t = &s->cluster.topology;
     ret->nodes = ret->nodes_up = 0;
 
-    PROC_SET_EACH (id, design_kind(t, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(t)) {
         struct sim_proc *p = sim_world_proc(s->world, id);
         struct cluster_status_proc *seen = &ret->procs[id.v - 1];
         if (sim_proc_alive(p) && !sim_proc_paused(p)) {

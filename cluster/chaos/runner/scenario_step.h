@@ -74,7 +74,6 @@ struct scenario_pace {
     bool past_opening;             /* a step other than `time_out` was played */
     uint64_t deprived;             /* the nodes that still lose messages by a step `drop` */
     int64_t delayed_until_us;      /* when the last delayed message arrives */
-    int64_t led_us;                /* when the current step last stopped waiting for a leader */
     uint64_t goals[NODES_MAX + 1]; /* by leader: the entry that a wait is for; 0: its last */
 };
 
@@ -146,7 +145,6 @@ enum scenario_step_trait {
     SCENARIO_STEP_UNDOES = 1 << 1,    /* it ends faults, which it names without looking anyone up */
     SCENARIO_STEP_SETTLES = 1 << 2,   /* it ends only when the servers are at rest */
     SCENARIO_STEP_REFUSABLE = 1 << 3, /* it is an order that Raft may rightly refuse */
-    SCENARIO_STEP_HANDS_OVER = 1 << 4, /* it may make another server stand */
 };
 
 /* Do what must come before a step's own time begins. */

@@ -32,7 +32,7 @@ static const struct member *member_of(const struct scenario_step_state *st, stru
 static uint64_t find_healthy(const struct scenario_step_state *st)
 {
     uint64_t healthy = 0;
-    PROC_SET_EACH (id, design_kind(&st->cluster->topology, PROC_NODE)) {
+    PROC_SET_EACH (id, design_nodes(&st->cluster->topology)) {
         const bool runs = st->cluster_status->procs[id.v - 1].state == CLUSTER_STATUS_UP;
         healthy |= runs && !scenario_step_status(st, id)->abstains ? proc_set_of(id) : 0;
     }
