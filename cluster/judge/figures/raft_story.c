@@ -291,8 +291,6 @@ static void follow_members(struct raft_story *s, const struct site_state *site,
     int64_t *own = &s->members_indexes[e->proc.v];
     if (e->kind == EVENT_RAFT_MEMBERS) {
         *own = e->epoch;
-    } else if (e->kind == EVENT_PROCESS_START) {
-        *own = 0;
     } else if (e->kind == EVENT_RAFT_LOG && *own > s->committed_members_index &&
                *own <= event_raft_log_committed(e)) {
         s->committed_members = site->procs[e->proc.v].raft.members;
@@ -431,9 +429,31 @@ static void take_state(struct raft_story *s, const struct event *e)
     }
 }
 
+static void take_process_start(struct raft_story *s, const struct event *e)
+{
+    s->starts[e->proc.v] = raft_story_moment(e);
+    s->members_indexes[e->proc.v] = 0;
+    s->hung &= ~proc_set_of(e->proc);
+}
+
+/* A node that hangs until the end of a run looks as if it had been killed from outside. */
+static void take_fault(struct raft_story *s, const struct event *e)
+{
+    const struct fault_row *row = fault_row(event_fault(e));
+    if (event_fault_is_outside(e) || row->target != FAULT_TARGET_PROCESS) {
+        return;
+    }
+
+    if (row->life == FAULT_LIFE_SLEEPS && e->kind == EVENT_FAULT) {
+        s->hung |= proc_set_of(e->peer);
+    } else if (row->life == FAULT_LIFE_SLEEPS || row->life == FAULT_LIFE_ENDS) {
+        s->hung &= ~proc_set_of(e->peer);
+    }
+}
+
 static void take_deaths(struct raft_story *s, const struct site_state *site)
 {
-    PROC_SET_EACH (id, s->have_stood) {
+    PROC_SET_EACH (id, s->have_stood & ~s->hung) {
         if (!site->procs[id.v].life.runs) {
             s->have_stood &= ~proc_set_of(id);
             s->led_terms[id.v] = 0;
@@ -444,6 +464,9 @@ static void take_deaths(struct raft_story *s, const struct site_state *site)
 
 void raft_story_take(struct raft_story *s, const struct site_state *site, const struct event *e)
 {
+    if (event_is_fault(e)) {
+        take_fault(s, e);
+    }
     take_deaths(s, site);
     if (e->proc.v > NODES_MAX || e->peer.v > NODES_MAX) {
         return;
@@ -458,6 +481,7 @@ void raft_story_take(struct raft_story *s, const struct site_state *site, const 
     follow_members(s, site, e);
 
     static void (*const takers[EVENT_COUNT])(struct raft_story *s, const struct event *e) = {
+        [EVENT_PROCESS_START] = take_process_start,
         [EVENT_RAFT_STANDS] = take_start,
         [EVENT_RAFT_ASK] = take_request_for_vote,
         [EVENT_RAFT_VOTE] = take_vote,

@@ -72,8 +72,11 @@ struct raft_story {
     uint32_t elections_n, requests_n, facts_n, contents_n;
     bool is_cut;         /* a table was full */
     uint64_t handed_to;  /* the nodes whose last handover was begun by a step or an operator */
+    uint64_t hung;       /* by an order that no later one has undone */
     uint64_t have_stood; /* since their last start */
     int64_t led_terms[NODES_MAX + 1]; /* by proc.v: the term that it leads; 0: none */
+
+    struct raft_story_moment starts[NODES_MAX + 1]; /* by proc.v: its last */
 
     uint64_t changed; /* the nodes whose membership somebody has tried to change */
     int64_t members_indexes[NODES_MAX + 1]; /* by proc.v: of its last raft_members; 0: none */

@@ -304,7 +304,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
 
     json_t *steps = runfile_steps(runfile);
     take_timings(j, steps);
-    raft_steps_take_requests(&j->figures, steps);
+    raft_steps_take(&j->figures, steps);
 
     j->errors = runfile_errors(runfile);
     j->programs = runfile_programs(runfile);

@@ -50,11 +50,9 @@ static void describe_members(const struct run_figures *f, const struct raft_logs
 {
     const struct event *e = raft_story_change(f->story, c->index, c->term);
     char change[RAFT_FACT_CHANGE_LEN];
-    json_t *text = json_string("members");
+    json_t *text = json_string(c->index == 1 ? "the first members" : "members");
     if (e != NULL) {
         json_text_add(text, ": %s", raft_fact_change(f->effects.state.topology, e, change));
-    } else if (c->text[0] != '\0') {
-        json_text_add(text, ": %s", c->text);
     }
     set_content(entry, "members", text);
 }

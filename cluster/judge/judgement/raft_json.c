@@ -214,11 +214,11 @@ static json_t *steps_json(const json_t *steps)
 const char *raft_json_state(const struct run_figures *f, struct proc_id node)
 {
     const struct site_proc *p = &f->effects.state.procs[node.v];
+    if (p->status == SITE_HUNG || (!p->life.runs && proc_set_has(f->story->hung, node))) {
+        return "hung";
+    }
     if (!p->life.runs) {
         return "down";
-    }
-    if (p->status == SITE_HUNG) {
-        return "hung";
     }
 
     /* Raft itself calls every server a follower that neither leads nor stands. */

@@ -102,14 +102,11 @@ static uint32_t find_played(const json_t *steps, uint32_t nth)
 }
 
 /* A run of release 1.5.0 has stored only the requests to nodes that did not run, as "unheard". */
-void raft_steps_take_requests(struct run_figures *f, const json_t *steps)
+static void take_requests(struct run_figures *f, const json_t *steps)
 {
     const json_t *all = json_object_get(steps, "requests");
     const json_t *list = all != NULL ? all : json_object_get(steps, "unheard");
     const uint32_t n = (uint32_t)json_array_size(list);
-    if (f->story == NULL) {
-        return;
-    }
 
     struct raft_story_asked *asked = memory_new(n + 1, sizeof *asked);
     for (uint32_t i = 0; i < n; i++) {
@@ -124,4 +121,30 @@ void raft_steps_take_requests(struct run_figures *f, const json_t *steps)
         }
     }
     free(asked);
+}
+
+/* A server that is down cannot log that its disk is gone. */
+static void take_wipes(struct run_figures *f, const json_t *steps)
+{
+    struct site_state *site = &f->effects.state;
+    const json_t *played = raft_steps_played(steps);
+
+    for (size_t i = 0; i < json_array_size(played); i++) {
+        const json_t *step = json_array_get(played, i);
+        const struct proc_id node = topology_proc_named(site->topology, json_text_at(step, "node"));
+        if (is_set(step, "wipes") && proc_id_some(node) && node.v <= NODES_MAX &&
+            precedes(site->topology, f->story->starts[node.v], step)) {
+            f->story->logs.nodes[node.v] = (struct raft_logs_node){.log.first = 1};
+            site->procs[node.v].raft.term = 0;
+            site->procs[node.v].raft.stored = site->procs[node.v].raft.committed = 0;
+        }
+    }
+}
+
+void raft_steps_take(struct run_figures *f, const json_t *steps)
+{
+    if (f->story != NULL) {
+        take_requests(f, steps);
+        take_wipes(f, steps);
+    }
 }

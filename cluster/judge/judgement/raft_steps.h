@@ -6,6 +6,7 @@
  * These are optional, as a run up to release 2.0.0 lacks most of them:
  *   step, node   its word, and the server that it was aimed at
  *   result       a sentence, if the runner itself knows the outcome
+ *   wipes        it has emptied the disk of that server
  *   after        by node, the [incarnation, seq] of the last event that preceded the step at its
  *                very instant; several steps may begin at one instant
  *   requests     how long the list "requests" was when the step ended */
@@ -27,7 +28,8 @@ const json_t *raft_steps_of_request(const json_t *steps, const struct request *r
 int64_t raft_steps_began_us(const json_t *step);
 /* Its number under `when`, from 1; 0 for a step of another phase, or for NULL. */
 json_int_t raft_steps_number(const json_t *step_or_null);
-/* Give the story a request for each step `write` and `read`, also if no node has logged it. */
-void raft_steps_take_requests(struct run_figures *f, const json_t *steps);
+/* Give the story a request for each step `write` and `read`, also if no node has logged it. And
+ * empty the log of each server that has not started since a step wiped its disk. */
+void raft_steps_take(struct run_figures *f, const json_t *steps);
 
 #endif

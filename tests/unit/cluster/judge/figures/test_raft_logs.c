@@ -142,5 +142,7 @@ TEST_WITH(test_raft_logs__the_fields_of_an_entry_are_read_back, set_up, tear_dow
     /* As released runs have them. */
     assert_string_equal(entry_words_read("1 register at S2: SEP000000000001").node, "S2");
     assert_string_equal(read_back(COMMAND_FORWARD, "").forward, "off");
+    assert_string_equal(read_back(COMMAND_FORWARD, "").number, "1001");
+    assert_string_equal(read_back(COMMAND_FORWARD, "1002").number, "1001");
     assert_string_equal(entry_words_read("calls to 1001 go to 7, etc.").forward, "7");
 }
