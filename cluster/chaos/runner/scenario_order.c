@@ -28,7 +28,9 @@ int scenario_order_send(struct scenario_step_state *st, struct proc_id node,
                         const struct msg *order)
 {
     struct msg_op_done done = {.reason = REASON_TIMEOUT};
-    TRY(operator_send(st->client, node, order, st->ops->notice_ms, &done));
+    const int code = operator_send(st->client, node, order, st->ops->notice_ms, &done);
+    st->reason = (enum reason)done.reason;
+    TRY(code);
 
     if (done.reason != REASON_NONE) {
         st->mark = SCENARIO_STEP_SENT;

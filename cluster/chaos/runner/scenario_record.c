@@ -92,6 +92,11 @@ void scenario_record_played(struct scenario_phases *p, const struct scenario_ste
     if (after != NULL) {
         json_object_set_new(one, "after", after);
     }
+    for (uint32_t i = 0; i < st->faults_n && step->wipe; i++) {
+        if (st->faults[i].wipe && proc_id_eq(st->faults[i].target, st->subject)) {
+            json_object_set_new(one, "wipes", json_true());
+        }
+    }
     if (proc_id_some(st->subject)) {
         json_object_set_new(one, "node",
                             json_text_of(topology_name(&st->cluster->topology, st->subject)));

@@ -45,6 +45,20 @@ static void note_refusal(const struct scenario_step_state *st, enum reason reaso
     }
 }
 
+/* Send a request without waiting. In an exercise, the refusal of a spare is its answer. */
+static int send_request(struct scenario_step_state *st, struct proc_id node,
+                        const struct msg *order)
+{
+    const int code = scenario_order_send(st, node, order);
+    if (code == OUTCOME_DONE || !st->setup.is_timed || st->reason != REASON_NOT_MEMBER) {
+        return code;
+    }
+
+    note_refusal(st, st->reason);
+    st->mark = SCENARIO_STEP_WARN;
+    return OUTCOME_DONE;
+}
+
 /* The answer in the words of the field `value`, or else "no answer". */
 static const char *ask(struct scenario_step_state *st, const struct scenario_step *step,
                        struct proc_id node, const struct msg *order, enum reason *ret_reason)
@@ -142,7 +156,7 @@ int scenario_request_write(struct scenario_step_state *st)
     }
 
     if (!awaits_answer(st, step)) {
-        return scenario_order_send(st, node, &order);
+        return send_request(st, node, &order);
     }
 
     enum reason reason = REASON_NONE;
@@ -168,7 +182,7 @@ int scenario_request_read(struct scenario_step_state *st)
 
     const bool is_down = note_request(st, node, &order.op_command);
     if (step->value[0] == '\0' && scenario_step_is_watched(st, step) && !is_down) {
-        return scenario_order_send(st, node, &order);
+        return send_request(st, node, &order);
     }
 
     enum reason reason = REASON_TIMEOUT;

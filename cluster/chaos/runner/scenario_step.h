@@ -93,6 +93,7 @@ struct scenario_step_state {
     enum membership wanted; /* by that change */
     bool may_stand_by;      /* or else a standby, if it cannot vote */
     uint32_t trap;          /* that it has set, as 1 + the number of sim_traps_set */
+    enum reason reason;     /* with which the node has answered at once; TIMEOUT: it has not */
     bool is_delivered;      /* it has seen all calls over, and all records delivered */
     bool got_other_answer;  /* it is a read, which has not given the step's `value` */
     struct scenario_fault faults[SCENARIO_FAULTS_MAX]; /* the active ones, oldest first */

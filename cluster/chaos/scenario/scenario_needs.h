@@ -68,9 +68,8 @@ enum scenario_needs_links {
     SCENARIO_NEEDS_LINKS_DOUBTFUL,
     SCENARIO_NEEDS_LINKS_HOPELESS /* no leader lasts */
 };
-#define SCENARIO_NEEDS_LINKS_ADVICE                                                            \
-    "lower `link_latency`, or raise `raft.election_timeout` in the topology above twice that " \
-    "latency"
+#define SCENARIO_NEEDS_LINKS_ADVICE \
+    "lower `link_latency`, or raise `raft.election_timeout` to five times that latency"
 enum scenario_needs_links scenario_needs_links(const struct scenario *s, const struct topology *t);
 
 #endif

@@ -374,10 +374,10 @@ static int outcome_of_answer(const struct operator_client *o, const struct opera
 {
     const char *name = topology_name(o->topology, ask->to);
     const struct msg_op_done *done = &ask->answer.op_done;
+    if (ret_done != NULL) {
+        *ret_done = *done;
+    }
     if (done->reason == REASON_NONE) {
-        if (ret_done != NULL) {
-            *ret_done = *done;
-        }
         return OUTCOME_DONE;
     }
 
