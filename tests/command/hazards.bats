@@ -54,4 +54,8 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
     sed -i 's/percent: 10/percent: 11/' mine.yaml
     run -78 play
     [[ "$output" == *"drift_percent must be from 0 to 10"* ]]
+
+    file 'topology: small' 'drift_percent: 1' 'when: [{step: heal}]'
+    run -78 play
+    [[ "$output" == *"only an exercise takes drift_percent"* ]]
 }

@@ -44,6 +44,8 @@ NOT_ADDED = {
     "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
     "raft_bug",  # it is meant to fail
     "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
+    "drawn",  # it only lets a run skip faults
+    "drift_percent",  # only an exercise takes it
     "servers", "raft",  # they replace the topology, and its phones; draw_scenario.py draws such files
 }
 

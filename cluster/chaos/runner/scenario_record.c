@@ -64,8 +64,8 @@ json_t *scenario_record_instant(const struct scenario_phases *p)
 
     const struct sim_history *h = sim_world_recording(world);
     json_t *last = NULL;
-    for (size_t i = h->events_n; i-- > 0 && h->events[i].at.us == sim_world_now(world);) {
-        const struct event *e = &h->events[i];
+    for (size_t n = h->events_n; n > 0 && h->events[n - 1].at.us == sim_world_now(world); n--) {
+        const struct event *e = &h->events[n - 1];
         const char *name = topology_name(&p->state.cluster->topology, e->proc);
         if (last == NULL) {
             last = json_object();

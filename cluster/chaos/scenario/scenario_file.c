@@ -418,6 +418,11 @@ static void judge_numbers(struct yaml_file *f, const struct scenario *s)
     judge_delay(f, "link_latency", &s->link_latency);
     judge_delay(f, "link_jitter", &s->link_jitter);
     judge_rate(f, "drift_percent", s->drift_percent, SIM_CLOCK_PPM_MAX / 10000);
+    if (s->drift_percent > 0 && !scenario_is_exercise(s)) {
+        yaml_file_complain(
+            f, yaml_file_at(f, "drift_percent"), "leave it out, or write `servers: 3`",
+            "only an exercise takes drift_percent: the checks of calls count on true times");
+    }
     if (s->fickle_percent > 100) {
         yaml_file_complain(f, yaml_file_at(f, "fickle_percent"), "for example 10",
                            "fickle_percent must be from 0 to 100");
