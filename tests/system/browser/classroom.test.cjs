@@ -135,7 +135,7 @@ test("an exercise shows no phones, takes clicks, and is answered in Raft's words
 
     await saveAndReplay(tools);
     await page.locator(".story-part").getByText("S3 wins with 2 of 3 votes").waitFor();
-    await page.locator(".story-part").getByText("write of 1001 = 23").waitFor();
+    await page.locator(".story-part").getByText("write of 1001 = 23:").waitFor();
   }));
 
 test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it plays to the same digest", () =>
