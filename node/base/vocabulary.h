@@ -234,16 +234,16 @@
     X(PROGRESS, SNAPSHOT, snapshot, "the entries are compacted, so the whole state goes out")
 
 /* The answer to a request for a vote. */
-#define BALLOT_MAP(X)                                                   \
-    X(BALLOT, GRANTED, granted, "yes")                                  \
-    X(BALLOT, LEADS, leads, "no: I lead")                               \
-    X(BALLOT, HEARS_LEADER, hears_leader, "no: I hear a leader")        \
-    X(BALLOT, LATER_TERM, later_term, "no: my term is later")           \
-    X(BALLOT, INSTALLING, installing, "no: I am installing a snapshot") \
-    X(BALLOT, NOT_VOTING, not_voting, "no: I am not a member")          \
-    X(BALLOT, VOTED_SELF, voted_self, "no: I voted for myself")         \
-    X(BALLOT, VOTED_OTHER, voted_other, "no: I voted for another node") \
-    X(BALLOT, LOG_NEWER, log_newer, "no: my log ends in a later term")  \
+#define BALLOT_MAP(X)                                                          \
+    X(BALLOT, GRANTED, granted, "yes")                                         \
+    X(BALLOT, LEADS, leads, "no: I lead")                                      \
+    X(BALLOT, HEARS_LEADER, hears_leader, "no: I hear a leader")               \
+    X(BALLOT, LATER_TERM, later_term, "no: my term is later")                  \
+    X(BALLOT, INSTALLING, installing, "no: I am installing a snapshot")        \
+    X(BALLOT, NOT_VOTING, not_voting, "no: I am a spare, or have lost my log") \
+    X(BALLOT, VOTED_SELF, voted_self, "no: I voted for myself")                \
+    X(BALLOT, VOTED_OTHER, voted_other, "no: I voted for another node")        \
+    X(BALLOT, LOG_NEWER, log_newer, "no: my log ends in a later term")         \
     X(BALLOT, LOG_LONGER, log_longer, "no: my log is longer")
 
 /* A kind of entry in the log of Raft. */

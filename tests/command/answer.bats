@@ -74,6 +74,16 @@ facts() { jq_true --arg kind "$1" "[.facts[] | select(.kind == \$kind) | $2] == 
     facts change 'select(.what == "appended" and .to == "standby") | .step' '[4]'
 }
 
+@test "answer: neither a late vote nor an election's end goes to a later step of its instant" {
+    play 'servers: 3' 'when:' '  - {at: 1ms, step: break, target: S3, how: hang}' '  - {at: 10ms, step: time_out, target: S1}' \
+        '  - {at: 100ms, step: heal}' '  - {at: 100ms, step: lead, target: S2}'
+    [[ "$output" == *"S3 answers only during the later step \`heal"* ]]
+
+    play 'servers: 3' 'raft: {pre_vote: true}' 'when:' '  - {at: 1ms, step: cut, sides: S3 / rest}' '  - {at: 1s, step: time_out, target: S3}' \
+        '  - {at: 1s, step: break, target: S3, how: stop}'
+    jq_true '[.pre_votes[] | select(.candidate == "S3") | .ended][-2:] == ["stood_again", "down"]' <raft.json
+}
+
 @test "answer: an order to a server that hangs begins an election later, which says so" {
     play 'servers: 3' 'when:' '  - {at: 10ms, step: time_out, target: S1}' '  - {at: 100ms, step: break, target: S2, how: hang}' \
         '  - {at: 101ms, step: time_out, target: S2}' '  - {at: 110ms, step: heal}'

@@ -101,10 +101,12 @@ static void take_end(struct raft_story *s, const struct event *e)
 {
     struct raft_story_election *one = find(s, e->proc, event_raft_stood_term(e), e->epoch != 0);
 
-    /* Late votes may win an election that had ended. Otherwise such an end is that of a later
-     * round, for which the table had no room. */
-    if (one != NULL && (!one->is_over || !one->pre_vote)) {
+    /* Late votes may win an election that had ended. A pre-vote ends once; a second end is that of
+     * a round for which the table had no room. A fault is listed before the events of its instant,
+     * so the candidate may seem to have died first. */
+    if (one != NULL && (one->end == RAFT_CAUSE_NONE || !one->pre_vote)) {
         one->is_over = true;
+        one->died = false;
         one->end = raft_cause_of(e);
         one->won = one->end == RAFT_CAUSE_WON;
         one->counted = event_raft_stood_votes(e) & (one->asked | proc_set_of(e->proc));
@@ -133,7 +135,7 @@ static void take_vote(struct raft_story *s, const struct event *e)
     if (!has_voted && !(one->won && proc_set_has(one->answered, e->proc))) {
         one->answered |= proc_set_of(e->proc);
         one->ballots[e->proc.v] = event_raft_vote_ballot(e);
-        one->answered_us[e->proc.v] = e->at.us;
+        one->answers[e->proc.v] = raft_story_moment(e);
     }
 }
 
@@ -432,7 +434,7 @@ static void take_state(struct raft_story *s, const struct event *e)
 static void take_process_start(struct raft_story *s, const struct event *e)
 {
     s->starts[e->proc.v] = raft_story_moment(e);
-    s->members_indexes[e->proc.v] = 0;
+    s->members_indexes[e->proc.v] = s->led_terms[e->proc.v] = 0;
     s->hung &= ~proc_set_of(e->proc);
 }
 

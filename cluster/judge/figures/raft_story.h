@@ -39,7 +39,7 @@ struct raft_story_election {
     uint64_t counted;      /* the votes that had reached it by that end */
     uint64_t asked, answered;
     enum ballot ballots[NODES_MAX + 1]; /* by proc.v, of those who have answered */
-    int64_t answered_us[NODES_MAX + 1];
+    struct raft_story_moment answers[NODES_MAX + 1];
 };
 
 enum raft_story_outcome {

@@ -82,6 +82,7 @@ bool request_answer(struct request *r, const struct event *e)
     }
 
     r->answered_us = e->at.us;
+    r->answered_seq = e->seq;
     r->reason = e->reason;
     r->index = e->epoch;
     if (r->kind != REQUEST_WRITE) {

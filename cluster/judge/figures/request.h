@@ -18,7 +18,8 @@ struct request {
     char key[NUMBER_LEN];
     char value[NUMBER_LEN]; /* written, or found; "": none */
     int64_t asked_us;
-    int64_t answered_us; /* REQUEST_NEVER: there is no answer */
+    int64_t answered_us;   /* REQUEST_NEVER: there is no answer */
+    uint64_t answered_seq; /* of that event */
     enum reason reason;
     uint32_t index; /* of a write's entry, or that a read has seen; 0 before release 1.4 */
 

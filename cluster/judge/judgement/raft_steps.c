@@ -16,7 +16,7 @@ int64_t raft_steps_began_us(const json_t *step)
     return json_integer_value(json_object_get(step, "at_us"));
 }
 
-const json_t *raft_steps_at(const json_t *steps, int64_t at_us)
+static const json_t *step_at(const json_t *steps, int64_t at_us)
 {
     const json_t *played = raft_steps_played(steps);
     for (size_t i = json_array_size(played); i-- > 0;) {
@@ -54,7 +54,7 @@ const json_t *raft_steps_of(const json_t *steps, const struct topology *t,
 const json_t *raft_steps_of_request(const json_t *steps, const struct request *r)
 {
     return r->played > 0 ? json_array_get(raft_steps_played(steps), r->played - 1)
-                         : raft_steps_at(steps, r->asked_us);
+                         : step_at(steps, r->asked_us);
 }
 
 json_int_t raft_steps_number(const json_t *step_or_null)

@@ -19,7 +19,6 @@
 
 /* These are borrowed. NULL: the run has stored no such list, or no step had begun. */
 const json_t *raft_steps_played(const json_t *steps);
-const json_t *raft_steps_at(const json_t *steps, int64_t at_us);
 /* The step during which an event was logged, or a request was made. */
 const json_t *raft_steps_of(const json_t *steps, const struct topology *t,
                             struct raft_story_moment moment);

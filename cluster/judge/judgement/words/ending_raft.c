@@ -62,16 +62,15 @@ static void add_names(json_t *text, const struct topology *t, uint64_t nodes)
 }
 
 /* A server that hung, or whose messages were held up, answers during a later step. */
-static void add_if_late(const struct telling *telling, struct proc_id server, int64_t asked_us,
-                        int64_t answered_us)
+static void add_if_late(const struct telling *telling, int64_t asked_us,
+                        struct raft_story_moment answer)
 {
     const struct topology *t = telling->f->effects.state.topology;
-    const json_t *step = raft_steps_at(telling->steps, answered_us);
-    if (step != raft_steps_at(telling->steps, asked_us) &&
-        answered_us - asked_us > t->timers.raft_heartbeat.us) {
+    const json_t *step = raft_steps_of(telling->steps, t, answer);
+    if (step != telling->step && answer.at_us - asked_us > t->timers.raft_heartbeat.us) {
         add_row(telling->rows, json_string(""),
                 json_sprintf("  %s answers only during the later step `%s`",
-                             topology_name(t, server), json_text_at(step, "text")));
+                             topology_name(t, answer.node), json_text_at(step, "text")));
     }
 }
 
@@ -117,7 +116,7 @@ static void add_silent(json_t *rows, const struct topology *t, const struct raft
 static void add_latecomers(const struct telling *telling, const struct raft_story_election *e)
 {
     PROC_SET_EACH (id, e->answered) {
-        add_if_late(telling, id, e->began.at_us, e->answered_us[id.v]);
+        add_if_late(telling, e->began.at_us, e->answers[id.v]);
     }
 }
 
@@ -316,7 +315,9 @@ static void add_requests(const struct telling *telling)
         add_answer(text, r);
         add_row(telling->rows, json_string(topology_name(t, r->node)), text);
         if (request_outcome(r) == REQUEST_SUCCEEDED) {
-            add_if_late(telling, r->node, r->asked_us, r->answered_us);
+            add_if_late(
+                telling, r->asked_us,
+                (struct raft_story_moment){r->answered_us, r->node, r->life, r->answered_seq});
         }
     }
 }
