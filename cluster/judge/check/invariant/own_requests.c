@@ -4,6 +4,7 @@
 #include "node/base/checksum.h"
 #include "node/base/event_values.h"
 #include "node/base/memory.h"
+#include "node/base/raft_only.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -142,6 +143,64 @@ static void judge_key(const struct history *h, const struct event *first, struct
     free(r.answers);
 }
 
+static bool writes_alike(const struct event *e, enum event_kind kind, const struct event *write)
+{
+    return e->kind == kind && strcmp(e->text, write->text) == 0;
+}
+
+/* A client may send a write again, and a server that restarts applies its log again. So this counts
+ * the requests, and the applications in each life of a server. */
+static void find_repetition(const struct event *const *all, size_t n, const struct event *write,
+                            struct writes_findings *f)
+{
+    const struct event *last[PROCS_MAX + 1] = {NULL};
+    uint64_t applied[PROCS_MAX + 1] = {0};
+    uint64_t asked = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        const struct event *e = all[i];
+        asked += writes_alike(e, EVENT_FORWARD_ASKED, write);
+        if (!writes_alike(e, EVENT_CONFIG_WRITTEN, write) || e->proc.v > PROCS_MAX) {
+            continue;
+        }
+
+        const struct event *before = last[e->proc.v];
+        last[e->proc.v] = e;
+        if (before == NULL || !incarnation_eq(before->incarnation, e->incarnation)) {
+            applied[e->proc.v] = 1;
+        } else if (++applied[e->proc.v] > asked && (f->wrong == NULL || e < f->wrong)) {
+            f->wrong = e;
+            snprintf(f->violation, sizeof f->violation,
+                     "the write %s was applied twice: as entry %lld of the log, and as entry %lld",
+                     e->text, (long long)event_config_written_index(before),
+                     (long long)event_config_written_index(e));
+        }
+    }
+}
+
+/* Only in a simulated exercise is every write of a forward logged as a request. */
+static void find_repetitions(const struct history *h, struct writes_findings *f)
+{
+    if (!h->exact || !raft_only(h->topology)) {
+        return;
+    }
+
+    const struct event **all = memory_new(h->events_n + 1, sizeof(const struct event *));
+    size_t n = 0;
+    for (const struct event *e = h->events; e < h->events + h->events_n; e++) {
+        if (e->kind == EVENT_FORWARD_ASKED || e->kind == EVENT_CONFIG_WRITTEN) {
+            all[n++] = e;
+        }
+    }
+
+    for (size_t i = 0; i < n; i++) {
+        if (all[i]->kind == EVENT_FORWARD_ASKED) {
+            find_repetition(all, n, all[i], f);
+        }
+    }
+    free(all);
+}
+
 void own_requests_judge(const struct history *h, struct linear *search,
                         struct writes_findings *findings)
 {
@@ -165,4 +224,6 @@ void own_requests_judge(const struct history *h, struct linear *search,
         }
     }
     free(firsts);
+
+    find_repetitions(h, findings);
 }

@@ -82,3 +82,44 @@ TEST(test_own_requests__an_unconfirmed_write_may_happen_but_a_refused_one_may_no
     reads(5500, "7=c", false);
     assert_non_null(judge().wrong);
 }
+
+static struct event *applies(int64_t ms, const char *text, int64_t index)
+{
+    struct event *e = logs(EVENT_CONFIG_WRITTEN, ms, text);
+    e->value = index;
+    return e;
+}
+
+static struct writes_findings judge_as_exercise(void)
+{
+    static struct topology servers_alone;
+    struct writes_findings found = {0};
+    struct linear *search = linear_new();
+    good_run_finish();
+
+    struct history exercise = good;
+    servers_alone.procs_n = good.topology->procs_n;
+    exercise.topology = &servers_alone;
+    exercise.exact = true;
+    own_requests_judge(&exercise, search, &found);
+
+    history_free(&good);
+    linear_free(&search);
+    return found;
+}
+
+TEST(test_own_requests__a_server_applies_a_write_only_as_often_as_it_was_asked)
+{
+    good_run_begin(NULL);
+    writes(5000, "7=a", REASON_NONE);
+    applies(5005, "7=a", 3);
+    writes(5100, "7=a", REASON_NONE);
+    applies(5105, "7=a", 4);
+    applies(5200, "7=a", 3)->incarnation.v = 9; /* after a restart */
+    applies(5201, "7=a", 4)->incarnation.v = 9;
+    assert_null(judge_as_exercise().wrong);
+
+    applies(5300, "7=a", 6)->incarnation.v = 9;
+    assert_string_equal(judge_as_exercise().violation,
+                        "the write 7=a was applied twice: as entry 4 of the log, and as entry 6");
+}
