@@ -39,6 +39,7 @@ rehome_library(command
         phone_account.c
         power_notice.c
         raft_backup.c
+        raft_quest.c
         raft_rescue.c
         recovery_wait.c
         registry_read.c

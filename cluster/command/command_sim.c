@@ -7,7 +7,7 @@
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/command/command.h"
-#include "cluster/command/raft_search.h"
+#include "cluster/command/raft_quest.h"
 #include "cluster/command/verdict_output.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/host/workdir/run_folder.h"
@@ -33,7 +33,7 @@
 
 static struct {
     const char *seeds, *shrink, *jobs, *profile, *faults, *faults_max, *only, *traffic, *report,
-        *scenario, *trigger, *target, *topology, *plant;
+        *scenario, *trigger, *target, *topology, *plant, *bug, *find;
     bool raft, print, sip, cti, islands;
 } words;
 static struct judge_print_form form;
@@ -602,6 +602,33 @@ static int search_raft(const struct range *r, uint32_t jobs, const struct option
     return words.shrink != NULL ? raft_search_shrink(&ask) : raft_search_range(&ask);
 }
 
+static int run_quest(uint32_t jobs, const struct options *o)
+{
+    const char *example = words.bug != NULL ? "rehome sim --raft --bug votes-twice"
+                                            : "rehome sim --raft --find split-vote";
+    if (!words.raft) {
+        return outcome_error(OUTCOME_USAGE, example, "--bug and --find need --raft");
+    }
+    if (words.shrink != NULL) {
+        return outcome_error(OUTCOME_USAGE, example,
+                             "--bug and --find shrink what they find, so they take no --shrink");
+    }
+    if (words.print && o->json) {
+        return outcome_error(OUTCOME_USAGE, example,
+                             "--print prints the exercise as YAML, so it does not go with --json");
+    }
+
+    struct raft_quest_ask ask = {
+        .search = {.first = 1, .jobs = jobs, .form = form, .json = o->json, .quiet = o->quiet},
+        .bug = words.bug,
+        .goal = words.find,
+        .prints = words.print};
+    if (words.seeds != NULL) {
+        ask.search.n = verdict_output_seeds(words.seeds, example, &ask.search.first);
+    }
+    return raft_quest(&ask);
+}
+
 static void refuse_with_raft(const char *option, bool is_given)
 {
     if (words.raft && is_given) {
@@ -630,7 +657,8 @@ const struct options_spec command_sim_spec = {
     .examples =
         "rehome sim --seeds 1..100\nrehome sim --seeds 7 --faults crash,hang --report "
         ".\nrehome sim --shrink 7\nrehome sim --seeds 7 --print >seed.yaml\n"
-        "rehome sim --scenario subscriber-fails --seeds 1..10\nrehome sim --raft --seeds 1..10000",
+        "rehome sim --scenario subscriber-fails --seeds 1..10\nrehome sim --raft --seeds 1..10000\n"
+        "rehome sim --raft --bug votes-twice\nrehome sim --raft --find split-vote",
     .lacks = OPTIONS_CLUSTER | OPTIONS_NO_WAIT,
     .doc = "Whole clusters in virtual time: the same code, no root, no network.",
     .rows = {
@@ -640,6 +668,14 @@ const struct options_spec command_sim_spec = {
          "search Raft itself: each seed is a short trial of three to five servers, dense with "
          "faults",
          &words.raft, NULL},
+        {"bug", 0, "NAME",
+         "with --raft: switch one rule of Raft off, and find the shortest exercise in which that "
+         "does harm; `list` prints the names",
+         NULL, &words.bug},
+        {"find", 0, "GOAL",
+         "with --raft: find the shortest exercise that reaches a named goal, or whose trace has "
+         "these words; `list` prints the names",
+         NULL, &words.find},
         {"jobs", 'j', "N", "parallel runs; default: one for each core", NULL, &words.jobs},
         {"profile", 0, "NAME", "lab or srnd; default: drawn from the seed", NULL, &words.profile},
         {"sip", 0, NULL, "make some phones of each drawn cluster simulated SIP phones", &words.sip,
@@ -694,6 +730,11 @@ int command_sim(const struct options *o, struct view *)
     read_selection(&r.ask);
     read_plant(words.plant);
     read_scenario(&all, &r);
+    if (words.bug != NULL || words.find != NULL) {
+        scenario_free(&all);
+        return run_quest(jobs, o);
+    }
+
     read_seeds(&r, o->json);
     r.ask.alone = r.n == 1;
 

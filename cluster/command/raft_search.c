@@ -29,6 +29,12 @@ static const char *line_of(const struct raft_search_ask *ask, const char *option
     return ret;
 }
 
+int raft_search_cut_short(void)
+{
+    return tick_interrupted() ? OUTCOME_INTERRUPTED
+                              : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+}
+
 /* -- A range of seeds. -- */
 
 static bool has_bar(const struct raft_search_ask *ask)
@@ -127,8 +133,7 @@ int raft_search_range(const struct raft_search_ask *ask)
 
     free(s.failures);
     if (!whole) {
-        return tick_interrupted() ? OUTCOME_INTERRUPTED
-                                  : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+        return raft_search_cut_short();
     }
     return s.failures_n > 0 ? OUTCOME_NO : OUTCOME_DONE;
 }
@@ -138,16 +143,22 @@ int raft_search_range(const struct raft_search_ask *ask)
 static int find_trial(const struct raft_search_ask *ask, bool shrinks, struct trial_shrunk *ret)
 {
     tick_catch_interrupts();
-    if (trial_shrink(ask->first, shrinks, ret)) {
+    if (trial_shrink(ask->first, shrinks, ask->jobs, ret)) {
         return OUTCOME_DONE;
     }
-    return tick_interrupted() ? OUTCOME_INTERRUPTED
-                              : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+    return raft_search_cut_short();
 }
 
 static bool has_failed(const struct trial_shrunk *found)
 {
     return found->failure.check[0] != '\0';
+}
+
+void raft_search_put_file(const struct trial *t)
+{
+    puts("# `rehome scenario run FILE --backend sim` plays it, and `rehome open --sim --scenario "
+         "FILE` shows it.");
+    trial_print(stdout, t);
 }
 
 int raft_search_print(const struct raft_search_ask *ask, bool shrinks)
@@ -158,9 +169,7 @@ int raft_search_print(const struct raft_search_ask *ask, bool shrinks)
         return scenario_shrink_passes(ask->first, ask->json);
     }
 
-    puts("# `rehome scenario run FILE --backend sim` plays it, and `rehome open --sim --scenario "
-         "FILE` shows it.");
-    trial_print(stdout, &found.trial);
+    raft_search_put_file(&found.trial);
     return shrinks ? OUTCOME_NO : OUTCOME_DONE;
 }
 
@@ -185,28 +194,34 @@ static int play_file(const char *folder, const char *path, json_t **ret_verdict)
     return code;
 }
 
-/* Save the exercise in the folder of a new run, and play it there unless that would crash. */
-static int keep_least(const struct raft_search_ask *ask, const struct trial_shrunk *found,
-                      char ret_path[SCENARIO_PATH_LEN], json_t **ret_verdict)
+int raft_search_keep(const char *name, const struct trial *t, char ret_path[SCENARIO_PATH_LEN],
+                     json_t **ret_verdict_or_null)
 {
     struct workdir workdir;
     struct out_file file;
-    char name[NAME_LEN], folder[WORKDIR_PATH_MAX];
-    snprintf(name, sizeof name, "trial-%" PRIu64, ask->first);
+    char folder[WORKDIR_PATH_MAX];
     TRY(workdir_find(&workdir));
     TRY(run_folder_make(&workdir, name, folder));
 
-    snprintf(ret_path, SCENARIO_PATH_LEN, "%.*s/%s.yaml", SCENARIO_PATH_LEN - 2 * NAME_LEN, folder,
-             name);
-    trial_print(out_file_begin(&file), &found->trial);
+    snprintf(ret_path, SCENARIO_PATH_LEN, "%.*s/%.*s.yaml", SCENARIO_PATH_LEN - 2 * NAME_LEN,
+             folder, NAME_LEN, name);
+    trial_print(out_file_begin(&file), t);
     TRY(out_file_end(&file, ret_path));
-    if (strcmp(found->failure.check, TRIAL_PLAY_CRASH) == 0) {
+    if (ret_verdict_or_null == NULL) {
         return OUTCOME_DONE;
     }
 
-    TRY(play_file(folder, ret_path, ret_verdict));
+    TRY(play_file(folder, ret_path, ret_verdict_or_null));
     run_folder_point(&workdir, folder);
     return OUTCOME_DONE;
+}
+
+void raft_search_put_watch(const char *path)
+{
+    char line[ADVICE_MAX] = "rehome open --sim --scenario";
+    char typed[ADVICE_MAX];
+    (void)advice_add(line, sizeof line, path);
+    printf("watch it:  %s\n", advice_typed(line, typed));
 }
 
 static void print_steps(const struct raft_search_ask *ask, const struct trial_shrunk *found)
@@ -222,15 +237,11 @@ static void print_answer(const struct raft_search_ask *ask, const struct trial_s
 {
     if (verdict != NULL) {
         judge_print(verdict, ask->form);
+        raft_search_put_watch(path);
     } else {
-        printf("The last of these steps leads to a crash: %s\n", found->failure.observed);
+        printf("The last of these steps leads to a crash: %s\nthe file:  %s\n",
+               found->failure.observed, path);
     }
-
-    char line[ADVICE_MAX] = "rehome open --sim --scenario";
-    char typed[ADVICE_MAX];
-    (void)advice_add(line, sizeof line, path);
-    printf("%s  %s\n", verdict != NULL ? "watch it:" : "the file:",
-           verdict != NULL ? advice_typed(line, typed) : path);
 }
 
 int raft_search_shrink(const struct raft_search_ask *ask)
@@ -245,9 +256,11 @@ int raft_search_shrink(const struct raft_search_ask *ask)
         print_steps(ask, &found);
     }
 
-    char path[SCENARIO_PATH_LEN];
+    char name[NAME_LEN], path[SCENARIO_PATH_LEN];
     json_t *verdict = NULL;
-    TRY(keep_least(ask, &found, path, &verdict));
+    const bool crashes = strcmp(found.failure.check, TRIAL_PLAY_CRASH) == 0;
+    snprintf(name, sizeof name, "trial-%" PRIu64, ask->first);
+    TRY(raft_search_keep(name, &found.trial, path, crashes ? NULL : &verdict));
 
     if (ask->json) {
         char line[ADVICE_MAX] = "rehome sim --scenario";

@@ -3,6 +3,7 @@
 #ifndef CLUSTER_COMMAND_RAFT_SEARCH_H
 #define CLUSTER_COMMAND_RAFT_SEARCH_H
 
+#include "cluster/chaos/search/trial.h"
 #include "cluster/chaos/verdict/judge_print.h"
 
 #include <stdint.h>
@@ -20,5 +21,18 @@ int raft_search_range(const struct raft_search_ask *ask);
 int raft_search_print(const struct raft_search_ask *ask, bool shrinks);
 /* Find that shortest exercise, play it, and print its answer. */
 int raft_search_shrink(const struct raft_search_ask *ask);
+
+/* -- Also for raft_quest. -- */
+
+/* The outcome of a search that did not come to its end. */
+int raft_search_cut_short(void);
+/* Print the trial as --print does. */
+void raft_search_put_file(const struct trial *t);
+/* Save the trial in the folder of a new run. With a place for the verdict, also play it there; that
+ * run becomes the latest. */
+MUST_CHECK int raft_search_keep(const char *name, const struct trial *t,
+                                char ret_path[SCENARIO_PATH_LEN], json_t **ret_verdict_or_null);
+/* Print the command that shows a saved trial in the browser. */
+void raft_search_put_watch(const char *path);
 
 #endif

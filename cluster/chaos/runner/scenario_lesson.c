@@ -102,6 +102,17 @@ static json_t *refute(const struct scenario_lesson *l, const struct sim_world *w
     return missing != NULL ? json_sprintf("the run lacks \"%s\"", missing) : NULL;
 }
 
+bool scenario_lesson_shows(const struct sim_world *world, const char *evidence)
+{
+    json_t *items = split(evidence, SCENARIO_CHOICE_BAR);
+    json_t *objection = refute(&(struct scenario_lesson){.first = 0}, world, items);
+    const bool shows = objection == NULL;
+
+    json_decref(objection);
+    json_decref(items);
+    return shows;
+}
+
 static json_t *judge_claim(const struct scenario_lesson *l, const struct sim_world *world,
                            const struct scenario_step *step)
 {

@@ -31,6 +31,8 @@ bool scenario_lesson_saw(struct scenario_lesson *l, const struct sim_world *worl
 /* Judge the evidence of a step `claim`, after it was said. */
 void scenario_lesson_claim(struct scenario_lesson *l, const struct sim_world *world,
                            const struct scenario_step *step);
+/* Whether the whole run so far has this evidence of a claim. */
+bool scenario_lesson_shows(const struct sim_world *world, const char *evidence);
 void scenario_lesson_deinit(struct scenario_lesson *l);
 
 #endif

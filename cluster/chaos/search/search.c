@@ -13,11 +13,14 @@
  * as long as the others. */
 #define BATCH_MAX 250
 #define LIMIT_S   600
+#define ROUND     300  /* trials between two decisions whether to go on */
+#define PATIENCE  1500 /* trials, after which one find is enough */
 
 /* It is in memory that outlives the child, which a trial may crash. */
 struct batch {
     uint32_t played, failures_n;
     struct trial_counts counts;
+    struct search_finds finds;
     uint64_t memory_kib;
     struct search_failure failures[BATCH_MAX];
 };
@@ -41,6 +44,25 @@ static void add_counts(struct trial_counts *sum, const struct trial_counts *more
     }
 }
 
+static bool is_shorter(struct search_find a, struct search_find b)
+{
+    return a.steps_n != b.steps_n ? a.steps_n < b.steps_n : a.seed < b.seed;
+}
+
+static void keep_if_short(struct search_finds *finds, struct search_find find)
+{
+    for (uint32_t i = 0; i < finds->n; i++) {
+        if (is_shorter(find, finds->shortest[i])) {
+            const struct search_find longer = finds->shortest[i];
+            finds->shortest[i] = find;
+            find = longer;
+        }
+    }
+    if (finds->n < SEARCH_FINDS_MAX) {
+        finds->shortest[finds->n++] = find;
+    }
+}
+
 static void end_trial(struct batch *b, uint64_t first, const struct trial_failure *failure)
 {
     if (failure->check[0] != '\0') {
@@ -60,7 +82,18 @@ static void run_batch(void *context, uint64_t piece, void *state)
 
     while (b->played < min(batch_size(s), s->n - skipped)) {
         struct trial_result result;
-        trial_play_seed(s->first + skipped + b->played, &trial, &result);
+        const uint64_t seed = s->first + skipped + b->played;
+        if (s->quest != NULL) {
+            trial_play_quest_seed(s->quest, seed, &trial, &result);
+        } else {
+            trial_play_seed(seed, &trial, &result);
+        }
+
+        if (result.find.is_met) {
+            b->finds.met++;
+            keep_if_short(&b->finds, (struct search_find){seed, trial.steps_n});
+            result.failure.check[0] = '\0';
+        }
         add_counts(&b->counts, &result.counts);
         end_trial(b, s->first + skipped, &result.failure);
     }
@@ -84,6 +117,10 @@ static void on_done(void *context, uint64_t, const void *state, const char *)
     s->done += b->played;
     s->memory_kib = max(s->memory_kib, b->memory_kib);
     add_counts(&s->counts, &b->counts);
+    s->finds.met += b->finds.met;
+    for (uint32_t i = 0; i < b->finds.n; i++) {
+        keep_if_short(&s->finds, b->finds.shortest[i]);
+    }
     for (uint32_t i = 0; i < b->failures_n; i++) {
         s->failures =
             memory_grow(s->failures, s->failures_n, &s->failures_cap, sizeof *s->failures);
@@ -121,5 +158,22 @@ bool search_run(struct search *s)
     if (s->failures_n > 0) {
         qsort(s->failures, s->failures_n, sizeof *s->failures, by_seed);
     }
+    return whole;
+}
+
+bool search_until_found(struct search *s)
+{
+    const uint64_t first = s->first;
+    const uint64_t n = s->n;
+    bool whole = true;
+
+    while (whole && s->done < n && s->finds.n < (s->done < PATIENCE ? SEARCH_FINDS_MAX : 1)) {
+        s->first = first + s->done;
+        s->n = min(n - s->done, (uint64_t)ROUND);
+        whole = search_run(s);
+    }
+
+    s->first = first;
+    s->n = n;
     return whole;
 }

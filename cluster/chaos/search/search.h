@@ -5,14 +5,28 @@
 
 #include "cluster/chaos/search/trial_play.h"
 
+#define SEARCH_FINDS_MAX 4
+
 struct search_failure {
     uint64_t seed;
     struct trial_failure failure;
 };
 
+/* The trials that have met a quest. */
+struct search_finds {
+    uint64_t met;
+    uint32_t n;
+    struct search_find {
+        uint64_t seed;
+        uint32_t steps_n;
+    } shortest[SEARCH_FINDS_MAX]; /* the shortest first */
+};
+
 struct search {
     uint64_t first, n;
     uint32_t jobs;
+    const struct trial_quest
+        *quest; /* NULL: plain trials. Else the harm that it seeks is no failure. */
     const void *context;
     /* Called whenever further trials are done, with the number of new failures, which are the last
      * ones. May be NULL. */
@@ -21,6 +35,7 @@ struct search {
     /* The results. They do not depend on `jobs`. */
     uint64_t done;
     struct trial_counts counts;
+    struct search_finds finds;
     uint64_t memory_kib;             /* the highest peak of any job */
     struct search_failure *failures; /* by seed, once the search is over; the caller frees them */
     size_t failures_n, failures_cap;
@@ -28,5 +43,7 @@ struct search {
 
 /* Returns false if the search was interrupted, or no process could be started. */
 bool search_run(struct search *s);
+/* The same for a quest, but it leaves out the rest of the seeds once it has enough to shrink. */
+bool search_until_found(struct search *s);
 
 #endif

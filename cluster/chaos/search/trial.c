@@ -51,6 +51,9 @@ void trial_step_expand(const struct trial_step *step, struct scenario_step *ret)
     if (step->number != 0) {
         snprintf(ret->number, sizeof ret->number, "%u", step->number);
     }
+    if (step->local) {
+        ret->read = SCENARIO_READ_LOCAL;
+    }
     if (step->deletes) {
         snprintf(ret->value, sizeof ret->value, "off");
     } else if (step->value != 0) {
@@ -88,6 +91,9 @@ static void print_settings(FILE *out, const struct trial_settings *s)
     }
     if (s->batch != plain->batch) {
         fprintf(out, "raft_batch: %u\n", s->batch);
+    }
+    if (s->bug != SIM_BUG_NONE) {
+        fprintf(out, "raft_bug: %s\n", sim_bug_row(s->bug)->word);
     }
     if (s->seed != plain->seed) {
         fprintf(out, "seed: %" PRIu64 "\n", s->seed);

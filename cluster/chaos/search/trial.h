@@ -5,13 +5,16 @@
 #define CLUSTER_CHAOS_SEARCH_TRIAL_H
 
 #include "cluster/chaos/scenario/scenario.h"
+#include "cluster/sim/sim_bug.h"
 
 #include <stdio.h>
 
-#define TRIAL_SERVERS_MIN 3
-#define TRIAL_SERVERS_MAX 5
-#define TRIAL_STEPS_MAX   160
-#define TRIAL_FIRST_US    6000 /* by then the servers are connected */
+#define TRIAL_SERVERS_MIN  3
+#define TRIAL_SERVERS_MAX  5
+#define TRIAL_STEPS_MAX    160
+#define TRIAL_FIRST_US     6000 /* by then the servers are connected */
+#define TRIAL_FIRST_NUMBER 1001
+#define TRIAL_FIRST_VALUE  21
 
 /* The sets of servers are proc_sets: S1 is 1 << 1. */
 struct trial_step {
@@ -24,6 +27,7 @@ struct trial_step {
     int64_t by_us;
     uint32_t number, value; /* 0: the step has none */
     bool deletes;           /* it writes `off` in place of its value */
+    bool local;             /* of a read */
 };
 
 struct trial_settings {
@@ -33,6 +37,7 @@ struct trial_settings {
     uint32_t snapshot_every, snapshot_keeps; /* 0: the defaults */
     uint32_t latency_ms, batch;
     uint32_t jitter_ms; /* of all links, also of those for reads, leases and forwarded writes */
+    enum sim_bug bug;
 };
 
 struct trial {

@@ -18,8 +18,6 @@
 #define PAUSE_US_MAX       700000 /* longer than a lease */
 #define DELAY_MS_MAX       200
 #define SLOW_MS_MAX        60
-#define FIRST_NUMBER       1001
-#define FIRST_VALUE        21
 #define FLIGHTS_MAX        32 /* for a `duplicate`, which may double the messages in flight */
 #define TRIES              8  /* to draw a step that can be done */
 
@@ -45,13 +43,17 @@ static bool one_in(struct trial_draw *d, uint64_t n)
     return below(d, n) == 0;
 }
 
-/* 0 if the set is empty. */
-static uint64_t one_of(const struct moment *m, uint64_t set)
+uint64_t trial_draw_one_of(struct trial_draw *d, uint64_t set)
 {
-    for (uint64_t skip = set != 0 ? below(m->draw, members_count(set)) : 0; skip > 0; skip--) {
+    for (uint64_t skip = set != 0 ? below(d, members_count(set)) : 0; skip > 0; skip--) {
         set &= set - 1;
     }
     return set & -set;
+}
+
+static uint64_t one_of(const struct moment *m, uint64_t set)
+{
+    return trial_draw_one_of(m->draw, set);
 }
 
 /* Half of the steps hit a leader. */
@@ -79,8 +81,8 @@ static bool draw_write(const struct moment *m, struct trial_step *step)
 {
     struct trial_step *last = &m->draw->last_write;
     if (last->value == 0 || !one_in(m->draw, 8)) {
-        last->number = FIRST_NUMBER + (uint32_t)below(m->draw, m->draw->keys);
-        last->value = max(last->value + 1, (uint32_t)FIRST_VALUE);
+        last->number = TRIAL_FIRST_NUMBER + (uint32_t)below(m->draw, m->draw->keys);
+        last->value = max(last->value + 1, (uint32_t)TRIAL_FIRST_VALUE);
     }
 
     step->number = last->number;
@@ -91,7 +93,7 @@ static bool draw_write(const struct moment *m, struct trial_step *step)
 
 static bool draw_read(const struct moment *m, struct trial_step *step)
 {
-    step->number = max(m->draw->last_write.number, (uint32_t)FIRST_NUMBER);
+    step->number = max(m->draw->last_write.number, (uint32_t)TRIAL_FIRST_NUMBER);
     return aim(step, SCENARIO_READ, victim_of(m, m->alive));
 }
 

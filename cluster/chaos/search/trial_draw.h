@@ -31,5 +31,7 @@ void trial_draw_begin(struct trial_draw *d, uint64_t seed, struct trial_settings
  * this one included. The last two leave a healthy majority, which must then settle. */
 struct trial_step trial_draw_step(struct trial_draw *d, struct scenario_step_state *st,
                                   uint32_t left);
+/* One member of a proc_set, as a set; 0 if it is empty. */
+uint64_t trial_draw_one_of(struct trial_draw *d, uint64_t set);
 
 #endif

@@ -1,39 +1,48 @@
 #include "cluster/chaos/search/trial_shrink.h"
 
 #include "cluster/chaos/runner/pool.h"
+#include "cluster/chaos/search/trial_aim.h"
 #include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 #include "node/base/rand.h"
 
 #include <string.h>
 
-#define WALK_PATIENCE   2500 /* tries that make the trial no shorter, after which the walk ends */
-#define POLISH_PATIENCE 400
-#define TRIES_MAX       20000
-#define LIMIT_S         600
-#define TIMER_US        150000 /* the shortest election timeout */
-#define TIMERS_COUNTED  3
-#define GRAIN_US        100
+#define WALKS            8   /* in a round */
+#define DESCENT_PATIENCE 200 /* tries that make the trial no shorter, after which a walk ends */
+#define ROUND_PATIENCE   100
+#define POLISH_PATIENCE  400
+#define ROUNDS_IN_VAIN   3 /* after which the rounds end; with a quest, one does */
+#define TRIES_MAX        20000
+#define WIPE_STEPS       3 /* it makes a server read and abstain, which no step shows */
+#define LIMIT_S          600
+#define TIMER_US         150000 /* the shortest election timeout */
+#define TIMERS_COUNTED   3
+#define GRAIN_US         100
 
 #define COUNT(a) (sizeof(a) / sizeof(a)[0])
 
 /* It is in memory that outlives the child, which a try may crash. */
 struct walk {
-    struct trial_shrunk least;
-    struct trial next; /* that is being played */
+    struct trial_shrunk least; /* `played` counts the tries of this walk alone */
+    struct trial next;         /* that is being played */
     struct rand_state rand;
     uint32_t length;  /* of the least, as length_of gives it */
     uint32_t in_vain; /* tries since the last gain */
-    bool polishes;
+    bool has_begun, has_least, polishes;
 };
 
 struct job {
-    uint64_t seed;
-    bool shrinks;
-    struct trial_shrunk *ret;
+    const struct trial_quest *quest; /* NULL: a try must fail as the seed does */
+    uint32_t jobs;
+    uint32_t patience;
+    uint32_t played; /* by the walks that have ended */
+    struct walk starts[WALKS], ends[WALKS];
 };
+static_assert(SEARCH_FINDS_MAX <= WALKS, "each find has a walk");
 
 static uint32_t below(struct walk *w, uint64_t n)
 {
@@ -110,6 +119,23 @@ static void round_time(struct walk *w, struct trial *t)
     }
 }
 
+/* A step begins the last election that a timer began, then or earlier. Later steps follow it as
+ * they followed the timer. */
+static void replace_timer(struct walk *w, struct trial *t)
+{
+    const struct trial_watch_timers *timer = &w->least.find.timers;
+    const int64_t at_us = (timer->at_us - 1) / GRAIN_US * GRAIN_US;
+    uint32_t i = 0;
+    while (i < t->steps_n && t->steps[i].at_us < at_us) {
+        i++;
+    }
+
+    memmove(&t->steps[i + 1], &t->steps[i], (t->steps_n++ - i) * sizeof t->steps[0]);
+    t->steps[i] = (struct trial_step){
+        .at_us = at_us, .step = SCENARIO_TIME_OUT, .target = proc_set_of(timer->server)};
+    shift(t, i, begin_of_gap(t, i) + below(w, (uint64_t)(at_us - begin_of_gap(t, i))));
+}
+
 static void simplify_step(struct walk *w, struct trial *t)
 {
     struct trial_step *step = &t->steps[below(w, t->steps_n)];
@@ -173,11 +199,21 @@ static void take_plain_latency(struct trial *t)
     }
 }
 
+static void renumber_values(struct trial *t)
+{
+    uint32_t value = TRIAL_FIRST_VALUE;
+    for (struct trial_step *step = t->steps; step < t->steps + t->steps_n; step++) {
+        if (step->value != 0) {
+            step->value = value++;
+        }
+    }
+}
+
 static void simplify_settings(struct walk *w, struct trial *t)
 {
     const struct trial_settings *plain = &trial_plain_settings;
     struct trial_settings *s = &t->settings;
-    switch (below(w, 10)) {
+    switch (below(w, 11)) {
     case 0:
         s->voters = s->servers;
         break;
@@ -205,6 +241,9 @@ static void simplify_settings(struct walk *w, struct trial *t)
     case 8:
         s->jitter_ms = plain->jitter_ms;
         break;
+    case 9:
+        renumber_values(t);
+        break;
     default:
         remove_server(w, t);
     }
@@ -216,6 +255,11 @@ static uint32_t change(struct walk *w, struct trial *t)
     static void (*const changes[])(struct walk *, struct trial *) = {
         leave_out, leave_out, leave_out,  leave_out,     leave_out_kind,
         retime,    retime,    round_time, simplify_step, simplify_settings};
+
+    if (w->least.find.timers.n > 0 && t->steps_n < TRIAL_STEPS_MAX && below(w, 8) == 0) {
+        replace_timer(w, t);
+        return t->steps_n;
+    }
 
     /* Another ending after the same beginning may be a shorter way to the bug. */
     if (!w->polishes && below(w, 4) == 0) {
@@ -244,33 +288,52 @@ static int64_t clutter_of(const struct trial *t)
                              (s->seed != plain->seed);
 
     int64_t details = 0;
+    uint32_t value = TRIAL_FIRST_VALUE;
     for (const struct trial_step *step = t->steps; step < t->steps + t->steps_n; step++) {
         details += (step->at_us % 1000 != 0) + (step->at_us % 10000 != 0) + step->one_way +
                    step->wipe + (step->step == SCENARIO_BREAK && step->how != FAULT_CRASH) +
                    (step->step == SCENARIO_HEAL && (step->target | step->from) != 0);
+        if (step->value != 0) {
+            details += step->value != value++;
+        }
     }
 
     /* A setting weighs as much as ten details, and a detail as much as 20 ms of the run. */
     return (10 * settings + details) * 20000 + begin_of_gap(t, t->steps_n);
 }
 
-/* Elections by a timer are steps too for a reader, who does not find them in the file. */
+/* Elections by a timer are steps too for a reader, who does not find them in the file. A
+ * quest knows them exactly, and they weigh a little more than the `time_out` that could replace
+ * them. In half steps. */
 static uint32_t length_of(const struct trial *t, const struct trial_result *result)
 {
-    return t->steps_n + (uint32_t)min(result->counts.virtual_us / TIMER_US, TIMERS_COUNTED);
+    const int64_t timers =
+        result->find.is_met ? result->find.timers.n : result->counts.virtual_us / TIMER_US;
+    uint32_t length = (uint32_t)min(timers, TIMERS_COUNTED) * (result->find.is_met ? 3 : 2);
+    for (const struct trial_step *step = t->steps; step < t->steps + t->steps_n; step++) {
+        length += step->wipe ? 2u * WIPE_STEPS : 2u;
+    }
+    return length;
 }
 
-static void consider(struct walk *w, const struct trial_result *result)
+static bool still_shows(const struct job *job, const struct walk *w,
+                        const struct trial_result *result)
 {
-    const struct trial_failure *failure = &result->failure;
+    return job->quest != NULL ? result->find.is_met
+                              : trial_play_fails_alike(&w->least.failure, &result->failure);
+}
+
+static void consider(const struct job *job, struct walk *w, const struct trial_result *result)
+{
     struct trial_shrunk *least = &w->least;
-    const bool is_first = least->played++ == 0;
+    const bool is_first = !w->has_least;
     if (is_first) {
         least->drawn = w->next.steps_n;
     }
 
+    least->played++;
     w->in_vain++;
-    if (!is_first && !trial_play_fails_alike(&least->failure, failure)) {
+    if (!is_first && !still_shows(job, w, result)) {
         return;
     }
 
@@ -287,56 +350,76 @@ static void consider(struct walk *w, const struct trial_result *result)
         return;
     }
 
+    w->has_least = true;
     w->length = length;
     least->trial = w->next;
-    least->failure = *failure;
+    least->failure = result->failure;
+    least->find = result->find;
 }
 
-static bool goes_on(struct walk *w, const struct job *job)
+static bool has_something(const struct walk *w)
 {
-    const bool walk_is_over = w->in_vain >= WALK_PATIENCE || w->least.played >= TRIES_MAX;
-    if (!w->polishes && walk_is_over) {
-        w->polishes = true;
-        w->in_vain = 0;
-    }
+    return w->least.failure.check[0] != '\0' || w->least.find.is_met;
+}
 
-    return job->shrinks && w->least.failure.check[0] != '\0' &&
-           !(w->polishes && w->in_vain >= POLISH_PATIENCE);
+static void play_seed(const struct job *job, struct walk *w, struct trial_result *ret)
+{
+    if (job->quest != NULL) {
+        trial_play_quest_seed(job->quest, w->least.seed, &w->next, ret);
+    } else {
+        trial_play_seed(w->least.seed, &w->next, ret);
+    }
+}
+
+static void play_change(const struct job *job, struct walk *w, struct trial_result *ret)
+{
+    w->next = w->least.trial;
+    const uint32_t steps_n = change(w, &w->next);
+    const uint64_t chance = rand_next(&w->rand);
+
+    if (job->quest != NULL) {
+        trial_play_quest(job->quest, &w->next, trial_aim_sibling(w->least.seed, chance), steps_n,
+                         ret);
+    } else {
+        trial_play(&w->next, chance, steps_n, ret);
+    }
 }
 
 /* This runs in the child, and again from where it was after each crash. */
-static void run_walk(void *context, uint64_t, void *state)
+static void run_walk(void *context, uint64_t piece, void *state)
 {
     const struct job *job = context;
     struct walk *w = state;
     struct trial_result result;
     sim_pages_recycle();
 
-    if (w->least.played == 0) {
-        w->rand.v = job->seed;
-        trial_play_seed(job->seed, &w->next, &result);
-        consider(w, &result);
+    if (!w->has_begun) {
+        *w = job->starts[piece];
+        w->has_begun = true;
+    }
+    if (!w->has_least) {
+        play_seed(job, w, &result);
+        consider(job, w, &result);
     }
 
-    while (goes_on(w, job)) {
-        w->next = w->least.trial;
-        const uint32_t steps_n = change(w, &w->next);
-        trial_play(&w->next, rand_next(&w->rand), steps_n, &result);
-        consider(w, &result);
+    while (has_something(w) && w->in_vain < job->patience && w->least.played < TRIES_MAX) {
+        play_change(job, w, &result);
+        consider(job, w, &result);
     }
 }
 
-static void on_crash(void *, uint64_t, void *state, const char *message)
+static void on_crash(void *context, uint64_t, void *state, const char *message)
 {
     const struct trial_result crash = {.failure = trial_play_crash(message)};
-    consider(state, &crash);
+    consider(context, state, &crash);
 }
 
-static void on_done(void *context, uint64_t, const void *state, const char *)
+static void on_done(void *context, uint64_t piece, const void *state, const char *)
 {
-    const struct job *job = context;
+    struct job *job = context;
     const struct walk *w = state;
-    *job->ret = w->least;
+    job->ends[piece] = *w;
+    job->played += w->least.played;
 }
 
 static bool interrupted(void *)
@@ -344,16 +427,97 @@ static bool interrupted(void *)
     return tick_interrupted();
 }
 
-bool trial_shrink(uint64_t seed, bool shrinks, struct trial_shrunk *ret)
+/* -- The rounds. -- */
+
+static bool is_better(const struct walk *a, const struct walk *b)
 {
-    struct job job = {seed, shrinks, ret};
-    return pool_run(&(struct pool_work){.context = &job,
-                                        .n = 1,
-                                        .jobs = 1,
-                                        .limit_s = LIMIT_S,
-                                        .result_size = sizeof(struct walk),
-                                        .run = run_walk,
-                                        .crashed = on_crash,
-                                        .done = on_done,
-                                        .stop = interrupted});
+    if (a->length != b->length) {
+        return a->length < b->length;
+    }
+    return clutter_of(&a->least.trial) < clutter_of(&b->least.trial);
+}
+
+/* Walk from the first `n` starts. Then all starts are the best end, each with chance of its own. */
+static bool walk_all(struct job *job, uint32_t n, uint32_t patience)
+{
+    job->patience = patience;
+    if (!pool_run(&(struct pool_work){.context = job,
+                                      .n = n,
+                                      .jobs = min(job->jobs, n),
+                                      .limit_s = LIMIT_S,
+                                      .result_size = sizeof(struct walk),
+                                      .run = run_walk,
+                                      .crashed = on_crash,
+                                      .done = on_done,
+                                      .stop = interrupted})) {
+        return false;
+    }
+
+    struct walk *best = &job->ends[0];
+    for (struct walk *w = job->ends; w < job->ends + n; w++) {
+        if (is_better(w, best)) {
+            best = w;
+        }
+    }
+
+    for (struct walk *w = job->starts; w < job->starts + WALKS; w++) {
+        *w = *best;
+        w->rand.v = rand_next(&best->rand);
+        w->least.played = w->in_vain = 0;
+    }
+    return true;
+}
+
+static bool shrink_starts(struct job *job, uint32_t n)
+{
+    struct walk *best = &job->starts[0];
+    bool whole = walk_all(job, n, DESCENT_PATIENCE);
+
+    const uint32_t in_vain_max = job->quest != NULL ? 1 : ROUNDS_IN_VAIN;
+    for (uint32_t in_vain = 0; whole && has_something(best) && in_vain < in_vain_max;) {
+        const uint32_t length = best->length;
+        whole = walk_all(job, WALKS, ROUND_PATIENCE);
+        in_vain = best->length < length ? 0 : in_vain + 1;
+    }
+
+    best->polishes = true;
+    return whole && walk_all(job, 1, POLISH_PATIENCE);
+}
+
+static struct walk start_of(uint64_t seed)
+{
+    return (struct walk){.least.seed = seed, .rand = {seed}};
+}
+
+static void end_job(struct job *job, struct trial_shrunk *ret)
+{
+    *ret = job->starts[0].least;
+    ret->played = job->played;
+    free(job);
+}
+
+bool trial_shrink(uint64_t seed, bool shrinks, uint32_t jobs, struct trial_shrunk *ret)
+{
+    struct job *job = memory_new(1, sizeof *job);
+    job->jobs = jobs;
+    job->starts[0] = start_of(seed);
+
+    const bool whole = shrinks ? shrink_starts(job, 1) : walk_all(job, 1, 0);
+    end_job(job, ret);
+    return whole;
+}
+
+bool trial_shrink_finds(const struct search *s, struct trial_shrunk *ret)
+{
+    struct job *job = memory_new(1, sizeof *job);
+    job->quest = s->quest;
+    job->jobs = s->jobs;
+    ASSERT(s->finds.n > 0);
+    for (uint32_t i = 0; i < s->finds.n; i++) {
+        job->starts[i] = start_of(s->finds.shortest[i].seed);
+    }
+
+    const bool whole = shrink_starts(job, s->finds.n);
+    end_job(job, ret);
+    return whole;
 }
