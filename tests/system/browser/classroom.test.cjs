@@ -400,6 +400,7 @@ test("a replay of a contact centre shows its failover, its records and the story
 });
 
 const LONGEST = `
+raft_batch: 1
 logs:
   - {node: S1, terms: [1, 1, 2]}
   - {node: S2, terms: [1, 3]}
