@@ -26,7 +26,7 @@ build_targets() { cmake --build --preset release -j "$jobs" --target "$@"; }
 # The unit tests are compiled later, while the tests of real processes wait. The lanes of --long would build side by side, so it
 # builds all that they need at once.
 build_release() {
-    cmake --preset release -DBUILD_TESTING=ON && build_targets programs ${long:+test_pieces test_one_fault test_damage sip-phones} && ./rehome --version
+    cmake --preset release -DBUILD_TESTING=ON && build_targets programs ${long:+test_pieces test_one_fault test_damage sip-phones rehome-witnessed} && ./rehome --version
 }
 build_unit_tests() { build_targets quick-tests; }
 
@@ -210,6 +210,12 @@ chaos() {
 
 # Compare the reported figures of 40 chaos runs and 30 losses with probe calls and the call log.
 truth() { build_targets rehome-probed >/dev/null && tests/sim/truth/run.py 1..40; }
+
+# Compare every statement in the answers of drawn exercises with the messages that the simulator delivered.
+answers() {
+    build_targets rehome-witnessed >/dev/null || return
+    if [ -n "$long" ]; then tests/sim/exercises/compare.py "$(version_seeds 1000)"; else tests/sim/exercises/compare.py 1..100; fi
+}
 
 # with_figures TEST: a unit test without cmocka's lines of progress, so that the summary shows its figures.
 with_figures() { build_targets "$1" >/dev/null && "build/release/cluster/chaos/$1" 2>&1 | sed -E '/^\[ *(OK|PASSED|RUN|=)/d'; }

@@ -63,6 +63,18 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/sim/truth)
         target_link_options(rehome-probed PRIVATE LINKER:--wrap=sim_world_${function})
     endforeach()
 
+    # And once more, with a witness of what each server sends, receives and stores (tests/sim/exercises).
+    add_executable(rehome-witnessed EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/sim/exercises/witness.c)
+    rehome_compile(rehome-witnessed)
+    target_link_libraries(rehome-witnessed PRIVATE $<TARGET_OBJECTS:rehome_program_rehome>)
+    rehome_link(rehome-witnessed USES command)
+    add_dependencies(rehome-witnessed rehome_program_rehome)
+    foreach(function world_new world_free world_inject world_heal world_tamper raft_new raft_tick raft_free life_raft_watch
+                     proc_ask proc_order proc_pause)
+        target_link_options(rehome-witnessed PRIVATE LINKER:--wrap=sim_${function})
+    endforeach()
+    target_link_options(rehome-witnessed PRIVATE LINKER:--wrap=raft_transfer,--wrap=scenario_pace_begin)
+
     # The simulation's SIP phones on real sockets, for tests/system/chaos/sip and tests/system/soak/run.
     add_executable(sip-phones EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/tests/system/chaos/sip_phones.c)
     rehome_compile(sip-phones)
