@@ -104,9 +104,9 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};
-    m->renew_seq = m->lease_term = m->led_term = m->read_term = m->dropped = 0;
-    /* The leader may still answer a read of this node's previous life. */
-    m->read_seq = (uint64_t)config->incarnation.v << 32;
+    m->lease_term = m->led_term = m->read_term = m->dropped = 0;
+    /* The leader may still answer a read or a renewal of this node's previous life. */
+    m->read_seq = m->renew_seq = (uint64_t)config->incarnation.v << 32;
     m->reads_first = m->reads_n = 0;
     m->rounds.last = m->rounds.first = m->rounds.n = 0;
     m->rounds.due = false;
@@ -117,7 +117,7 @@ enum err member_init(struct member *m, const struct member_config *config)
         struct member_peer *p = &m->peers[valid_index(i, PROCS_MAX)];
         p->up = p->down_proposed = false;
         p->waits.commands_n = 0;
-        p->queued_seq = p->read_seq = p->read_covered = p->round = p->held.seq = 0;
+        p->queued_seq = p->read_newest = p->read_seq = p->read_covered = p->round = p->held.seq = 0;
         p->proven = p->counted = (struct instant){0};
     }
 
@@ -310,11 +310,23 @@ static void resend(struct member *m, struct instant at)
     member_read_resend(m, at);
 }
 
+/* A request that comes late, or twice, must not take the place of a newer one. The answer to that
+ * one holds for it too. */
+static void on_read_request(struct member *m, struct proc_id peer,
+                            const struct msg_read_index *request)
+{
+    struct member_peer *p = &m->peers[peer.v - 1];
+    if (request->seq > p->read_newest) {
+        p->read_newest = request->seq;
+        member_confirm_request(m, peer, request);
+    }
+}
+
 /* Returns whether the message is about reads. */
 static bool take_read_message(struct member *m, struct proc_id peer, const struct msg *msg)
 {
     if (msg->kind == MSG_READ_INDEX) {
-        member_confirm_request(m, peer, &msg->read_index);
+        on_read_request(m, peer, &msg->read_index);
     } else if (msg->kind == MSG_READ_INDEX_ANSWER) {
         on_read_answer(m, &msg->read_index_answer);
     } else if (msg->kind == MSG_READ_ROUND) {
@@ -371,6 +383,7 @@ void member_link_up(struct member *m, struct instant now, struct proc_id peer)
     }
 
     m->peers[peer.v - 1].up = true;
+    m->peers[peer.v - 1].read_newest = 0;
     m->peers[peer.v - 1].counted = now;
     ask_for_commit(m, peer);
     member_confirm_link_up(m);

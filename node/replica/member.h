@@ -71,6 +71,7 @@ struct member_peer {
     struct msg_propose waits; /* a batch waiting for room in an entry; commands_n 0: none */
     struct incarnation queued_incarnation;
     uint64_t queued_seq;   /* its last batch that was given to the replica */
+    uint64_t read_newest;  /* the last request for a read index in this session */
     uint64_t read_seq;     /* its read that waits to be confirmed; 0: none */
     uint64_t read_covered; /* the read covered by the running confirmation; 0: none */
     uint64_t round;        /* the last of our rounds that it has answered */

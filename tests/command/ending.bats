@@ -387,7 +387,7 @@ distant() {
 }
 
 # advice_of CHECK: what the JSON on stdin advises for that check.
-advice_of() { jq -er --arg id "$1" 'first(.ending.reasons[] | select(.check == $id)).advice'; }
+advice_of() { jq -r --arg id "$1" 'first(.ending.reasons[] | select(.check == $id)).advice'; }
 
 @test "elections that a slow network spoils are blamed on the timers, and the advised timeout cures them" {
     for key in raft_latency link_latency; do

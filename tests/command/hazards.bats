@@ -25,11 +25,11 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
 }
 
 @test "hazards: a read whose request is dropped is asked for again after an election timeout" {
-    lasts_ms() { play --json | jq -e .duration_ms; }
+    lasts_ms() { play --json | jq .duration_ms; }
     file 'servers: 3' 'when: [{step: drop, sides: S2 / S3, of: reads}, {step: read, target: S2, value: off}]'
     plain=$(lasts_ms)
     sed -i 's|S2 / S3|S2 / S1|' mine.yaml
-    (($(lasts_ms) >= plain + 140))
+    ((plain > 0 && $(lasts_ms) >= plain + 140))
 }
 
 @test "hazards: a leader whose disk fails ends, and a stalled follower holds no write up" {
@@ -44,7 +44,7 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
 }
 
 @test "hazards: with drift_percent, a timer expires earlier" {
-    first_us() { play --json | jq -e '.raft.elections[0].at_us'; }
+    first_us() { play --json | jq '.raft.elections[0].at_us'; }
     file 'servers: 3' 'when: [{at: 1s, step: heal}]'
     plain=$(first_us)
     echo 'drift_percent: 10' >>mine.yaml

@@ -50,7 +50,9 @@ static int send_request(struct scenario_step_state *st, struct proc_id node,
                         const struct msg *order)
 {
     const int code = scenario_order_send(st, node, order);
-    if (code == OUTCOME_DONE || !st->setup.is_timed || st->reason != REASON_NOT_MEMBER) {
+    const bool is_answer =
+        st->setup.is_timed || (st->setup.takes_refusals && !scenario_step_is_watched(st, st->step));
+    if (code == OUTCOME_DONE || !is_answer || st->reason != REASON_NOT_MEMBER) {
         return code;
     }
 

@@ -3,6 +3,7 @@ rehome_library(search
         search.c
         trial.c
         trial_aim.c
+        trial_cue.c
         trial_draw.c
         trial_play.c
         trial_quest.c

@@ -32,6 +32,7 @@ void trial_step_expand(const struct trial_step *step, struct scenario_step *ret)
     *ret = (struct scenario_step){.step = step->step,
                                   .at = scenario_time_of(step->at_us),
                                   .how = step->how,
+                                  .of = step->of,
                                   .one_way = step->one_way,
                                   .wipe = step->wipe};
 
@@ -88,6 +89,9 @@ static void print_settings(FILE *out, const struct trial_settings *s)
     }
     if (s->jitter_ms != plain->jitter_ms) {
         fprintf(out, "link_jitter: %ums\n", s->jitter_ms);
+    }
+    if (s->drift_percent != plain->drift_percent) {
+        fprintf(out, "drift_percent: %u\n", s->drift_percent);
     }
     if (s->batch != plain->batch) {
         fprintf(out, "raft_batch: %u\n", s->batch);

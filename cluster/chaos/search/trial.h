@@ -25,6 +25,7 @@ struct trial_step {
     uint64_t from, to; /* the sides, or none */
     bool one_way, wipe;
     int64_t by_us;
+    enum sim_traps_prey of;
     uint32_t number, value; /* 0: the step has none */
     bool deletes;           /* it writes `off` in place of its value */
     bool local;             /* of a read */
@@ -37,6 +38,7 @@ struct trial_settings {
     uint32_t snapshot_every, snapshot_keeps; /* 0: the defaults */
     uint32_t latency_ms, batch;
     uint32_t jitter_ms; /* of all links, also of those for reads, leases and forwarded writes */
+    uint32_t drift_percent;
     enum sim_bug bug;
 };
 

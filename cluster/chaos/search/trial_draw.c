@@ -18,8 +18,12 @@
 #define PAUSE_US_MAX       700000 /* longer than a lease */
 #define DELAY_MS_MAX       200
 #define SLOW_MS_MAX        60
-#define FLIGHTS_MAX        32 /* for a `duplicate`, which may double the messages in flight */
-#define TRIES              8  /* to draw a step that can be done */
+#define STALL_MS_MAX       400
+#define LATE_MS_MAX        600 /* for a trapped message; long enough for a restart, or a lease */
+#define DRIFT_PERCENT      5
+#define CUE_US             1000 /* for how long a cue is fresh */
+#define FLIGHTS_MAX        32   /* for a `duplicate`, which may double the messages in flight */
+#define TRIES              8    /* to draw a step that can be done */
 
 #define COUNT(a) (sizeof(a) / sizeof(a)[0])
 
@@ -170,6 +174,31 @@ static bool draw_slow_disk(const struct moment *m, struct trial_step *step)
     return aim(step, SCENARIO_BREAK, victim_of(m, m->alive));
 }
 
+static bool draw_bad_disk(const struct moment *m, struct trial_step *step)
+{
+    static const enum fault_kind hows[] = {FAULT_DISK_STALL, FAULT_DISK_FULL, FAULT_DISK_ERROR};
+    step->how = hows[below(m->draw, COUNT(hows))];
+    step->by_us = step->how == FAULT_DISK_STALL ? some_ms(m, STALL_MS_MAX) : 0;
+    return aim(step, SCENARIO_BREAK, victim_of(m, m->running));
+}
+
+static bool cut_off(const struct moment *m, struct trial_step *step, uint64_t server)
+{
+    step->step = SCENARIO_CUT;
+    step->from = server;
+    step->to = m->all & ~server;
+    return server != 0;
+}
+
+/* A leader is cut off, and then takes a write. Its successor will overwrite that entry. */
+static bool draw_stranding(const struct moment *m, struct trial_step *step)
+{
+    if (m->leader != 0 && draw_write(m, &m->draw->sequel)) {
+        m->draw->sequel.target = m->leader;
+    }
+    return cut_off(m, step, m->leader);
+}
+
 static bool draw_partition(const struct moment *m, struct trial_step *step)
 {
     step->step = SCENARIO_CUT;
@@ -226,6 +255,35 @@ static bool draw_duplicate(const struct moment *m, struct trial_step *step)
     return aim_at_messages(m, SCENARIO_DUPLICATE, step);
 }
 
+/* A trap between a leader and a follower, and then the request that walks into it. The messages of
+ * a lease come by themselves. */
+static bool draw_trap(const struct moment *m, struct trial_step *step)
+{
+    static const enum scenario_step_kind hows[] = {SCENARIO_DROP, SCENARIO_DELAY, SCENARIO_DELAY,
+                                                   SCENARIO_DUPLICATE, SCENARIO_DUPLICATE};
+    static const enum sim_traps_prey preys[] = {SIM_TRAPS_READS, SIM_TRAPS_READS, SIM_TRAPS_WRITES,
+                                                SIM_TRAPS_WRITES, SIM_TRAPS_LEASES};
+    const uint64_t leader = one_of(m, m->leaders);
+    const uint64_t follower = one_of(m, m->running & ~m->leaders);
+    if (leader == 0 || follower == 0) {
+        return false;
+    }
+
+    const bool downwards = one_in(m->draw, 2);
+    step->step = hows[below(m->draw, COUNT(hows))];
+    step->of = preys[below(m->draw, COUNT(preys))];
+    step->from = downwards ? leader : follower;
+    step->to = downwards ? follower : leader;
+    step->by_us = step->step != SCENARIO_DROP ? some_ms(m, LATE_MS_MAX) : 0;
+
+    struct trial_step *sequel = &m->draw->sequel;
+    if ((step->of == SIM_TRAPS_READS && draw_read(m, sequel)) ||
+        (step->of == SIM_TRAPS_WRITES && draw_write(m, sequel))) {
+        sequel->target = follower;
+    }
+    return true;
+}
+
 /* One fault, or all of them. */
 static bool draw_heal(const struct moment *m, struct trial_step *step)
 {
@@ -245,11 +303,12 @@ static const struct kind {
     bool is_in_every_trial;
 } kinds[] = {
     {draw_write, 14, true},     {draw_read, 8, true},       {draw_time_out, 4, true},
-    {draw_heal, 10, true},      {draw_lead, 14, true},      {draw_snapshot, 3, false},
+    {draw_heal, 10, true},      {draw_lead, 20, true},      {draw_snapshot, 3, false},
     {draw_member, 4, false},    {draw_crash, 6, false},     {draw_outage, 1, false},
     {draw_wipe, 2, false},      {draw_hang, 3, false},      {draw_slow_disk, 2, false},
     {draw_partition, 6, false}, {draw_link_cut, 3, false},  {draw_drop, 4, false},
-    {draw_delay, 6, false},     {draw_duplicate, 4, false},
+    {draw_delay, 6, false},     {draw_duplicate, 4, false}, {draw_bad_disk, 2, false},
+    {draw_stranding, 3, false}, {draw_trap, 5, false},
 };
 static_assert(COUNT(kinds) <= TRIAL_DRAW_KINDS, "each has a weight");
 
@@ -277,6 +336,9 @@ void trial_draw_begin(struct trial_draw *d, uint64_t seed, struct trial_settings
         ret->snapshot_keeps = 1 + (uint32_t)below(d, 4);
     }
 
+    ret->drift_percent = one_in(d, 4) ? DRIFT_PERCENT : 0;
+
+    d->cue.kinds = (unsigned)below(d, TRIAL_CUE_ALL + 1);
     d->most_events = 2 * ret->servers * (1 + (uint32_t)below(d, 3));
     d->latency_us = 1000 * (int64_t)(ret->latency_ms + ret->jitter_ms / 2);
     d->patience_percent = 40 + (uint32_t)below(d, 60);
@@ -292,8 +354,9 @@ static uint64_t count_elections(const struct scenario_step_state *st)
     return sim_world_recording(st->ops->world)->counts[EVENT_RAFT_SERVING];
 }
 
-/* Let up to `events` happen, but stop when a new leader has begun to serve. */
-static void pass_events(struct scenario_step_state *st, uint64_t events, int64_t most_us)
+/* Let up to `events` happen, but stop at a cue, or when a new leader has begun to serve. */
+static void pass_events(struct trial_draw *d, struct scenario_step_state *st, uint64_t events,
+                        int64_t most_us)
 {
     const struct scenario_step_ops *ops = st->ops;
     const int64_t until_us = ops->now_us(ops->context) + most_us;
@@ -302,6 +365,10 @@ static void pass_events(struct scenario_step_state *st, uint64_t events, int64_t
     while (events-- > 0 && count_elections(st) == elections &&
            ops->now_us(ops->context) < until_us && !ops->interrupted(ops->context)) {
         ops->pass_step(ops->context, until_us);
+        if (trial_cue_read(&d->cue, sim_world_recording(ops->world)) &&
+            d->cue.at_us == ops->now_us(ops->context) && one_in(d, 2)) {
+            return;
+        }
     }
 }
 
@@ -311,16 +378,16 @@ static int64_t pass_time(struct trial_draw *d, struct scenario_step_state *st)
 {
     const bool elects = d->last == SCENARIO_TIME_OUT || d->last == SCENARIO_LEAD;
     int64_t pause_us = 0;
-    if (d->doomed != 0) {
+    if (d->doomed != 0 || d->sequel.target != 0) {
         pause_us = 0;
     } else if (elects && below(d, 100) < d->patience_percent) {
-        pass_events(st, UINT64_MAX, ELECTION_LATENCIES * d->latency_us);
+        pass_events(d, st, UINT64_MAX, ELECTION_LATENCIES * d->latency_us);
     } else if (d->last == SCENARIO_HEAL && below(d, 100) < d->patience_percent) {
         pause_us = CONNECT_US + d->latency_us;
     } else if (one_in(d, PAUSE_EVERY)) {
         pause_us = (int64_t)below(d, PAUSE_US_MAX);
     } else {
-        pass_events(st, below(d, d->most_events), GAP_LATENCIES * d->latency_us);
+        pass_events(d, st, below(d, d->most_events), GAP_LATENCIES * d->latency_us);
     }
 
     const int64_t after_us = max(st->ops->now_us(st->ops->context) + pause_us, TRIAL_FIRST_US - 1);
@@ -401,6 +468,33 @@ static bool draw_help(const struct moment *m, struct trial_step *step)
     return aim(step, SCENARIO_TIME_OUT, one_of(m, hopeful & ~m->leaders));
 }
 
+/* The server of a fresh cue crashes or is cut off, or an election begins. */
+static bool draw_at_cue(const struct moment *m, struct trial_step *step)
+{
+    struct trial_cue *cue = &m->draw->cue;
+    const uint64_t server = proc_id_some(cue->server) ? proc_set_of(cue->server) & m->running : 0;
+    cue->server = (struct proc_id){0};
+    if (server == 0 || step->at_us - cue->at_us > CUE_US ||
+        m->st->faults_n == SCENARIO_FAULTS_MAX) {
+        return false;
+    }
+
+    const uint64_t candidates = m->electable & ~m->leaders;
+    switch (below(m->draw, 8)) {
+    case 0:
+        step->how = one_in(m->draw, 2) ? FAULT_CRASH : FAULT_POWER;
+        return aim(step, SCENARIO_BREAK, server);
+    case 1:
+        return cut_off(m, step, server);
+    case 2:
+        return aim(step, SCENARIO_TIME_OUT, server & candidates);
+    case 3:
+        return aim(step, SCENARIO_TIME_OUT, one_of(m, candidates));
+    default:
+        return false; /* a cluster in which every new leader falls would get nowhere */
+    }
+}
+
 /* After the heal, every other trial loses one server for good. */
 static bool draw_ending(const struct moment *m, uint32_t left, struct trial_step *step)
 {
@@ -418,6 +512,8 @@ static struct trial_step draw_step(struct trial_draw *d, struct scenario_step_st
     const struct moment m = moment_of(d, st);
     struct trial_step step = blank;
 
+    const struct trial_step sequel = d->sequel;
+    d->sequel = (struct trial_step){.target = 0};
     d->doomed &= m.alive;
     if (left <= 2 && draw_ending(&m, left, &step)) {
         return step;
@@ -427,6 +523,17 @@ static struct trial_step draw_step(struct trial_draw *d, struct scenario_step_st
     }
 
     d->doomed = 0;
+    if (sequel.target != 0) {
+        step = sequel;
+        step.at_us = blank.at_us;
+        return step;
+    }
+
+    step = blank;
+    if (draw_at_cue(&m, &step)) {
+        return step;
+    }
+
     step = blank;
     bool is_drawn = draw_help(&m, &step);
     for (int i = 0; i < TRIES && !is_drawn; i++) {

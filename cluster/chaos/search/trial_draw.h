@@ -9,9 +9,10 @@
 
 #include "cluster/chaos/runner/scenario_step.h"
 #include "cluster/chaos/search/trial.h"
+#include "cluster/chaos/search/trial_cue.h"
 #include "node/base/rand.h"
 
-#define TRIAL_DRAW_KINDS 20
+#define TRIAL_DRAW_KINDS 24
 
 struct trial_draw {
     struct rand_state rand;
@@ -23,6 +24,8 @@ struct trial_draw {
     enum scenario_step_kind last;
     struct trial_step last_write;
     uint64_t doomed; /* the servers that an outage has yet to hit */
+    struct trial_cue cue;
+    struct trial_step sequel; /* the next step, if the last one has decided it; else no target */
 };
 
 /* Begin the draws of a seed with the settings of its trial. */

@@ -213,7 +213,7 @@ static void simplify_settings(struct walk *w, struct trial *t)
 {
     const struct trial_settings *plain = &trial_plain_settings;
     struct trial_settings *s = &t->settings;
-    switch (below(w, 11)) {
+    switch (below(w, 12)) {
     case 0:
         s->voters = s->servers;
         break;
@@ -240,6 +240,9 @@ static void simplify_settings(struct walk *w, struct trial *t)
         break;
     case 8:
         s->jitter_ms = plain->jitter_ms;
+        break;
+    case 10:
+        s->drift_percent = plain->drift_percent;
         break;
     case 9:
         renumber_values(t);
@@ -285,7 +288,7 @@ static int64_t clutter_of(const struct trial *t)
                              s->pre_vote + s->fast_failover + s->reads_by_entry +
                              (s->snapshot_every != 0) + (s->jitter_ms != 0) +
                              (s->batch != plain->batch) + (s->latency_ms != plain->latency_ms) +
-                             (s->seed != plain->seed);
+                             (s->seed != plain->seed) + (s->drift_percent != plain->drift_percent);
 
     int64_t details = 0;
     uint32_t value = TRIAL_FIRST_VALUE;

@@ -6,6 +6,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/plural.h"
+#include "node/base/proc_set.h"
 #include "node/base/timeouts.h"
 
 #include <inttypes.h>
@@ -103,9 +104,15 @@ void audit_faults(struct audit *a, const struct sim_fault_ids *active)
     a->changes++;
     a->faulty = active->n > 0;
     a->silent = false;
+    a->bad_disks = 0;
     for (uint32_t i = 0; i < active->n; i++) {
-        a->silent = a->silent || !is_noticed_at_once(active->active[i].fault.kind);
+        const struct sim_fault *f = &active->active[i].fault;
+        a->silent = a->silent || !is_noticed_at_once(f->kind);
+        if (f->kind == FAULT_DISK_FULL || f->kind == FAULT_DISK_ERROR) {
+            a->bad_disks |= proc_set_of(f->target);
+        }
     }
+    a->had_bad_disks |= a->bad_disks;
 }
 
 static enum audit_calm calm_of(const struct audit *a, bool all_run)

@@ -51,7 +51,7 @@ void audit_member_traced(struct audit_node *n, const struct event *e)
 
     if (of_link && strcmp(e->text, msg_link_name(LINK_MEMBER)) == 0) {
         n->peers[e->peer.v].up = e->kind == EVENT_LINK_UP;
-        n->peers[e->peer.v].read_seq = 0;
+        n->peers[e->peer.v].read_seq = n->peers[e->peer.v].read_newest = 0;
         s->batch = 0;
     } else if (e->kind == EVENT_RAFT_SERVING) {
         note_serving(n);
@@ -282,7 +282,7 @@ static void note_read(const struct audit_node *n, struct audit_peer *p,
                       const struct msg_read_index *request)
 {
     const struct replica *r = &n->node->member.replica;
-    p->read_seq = request->seq;
+    p->read_seq = p->read_newest = request->seq;
     p->read_by_round = request->by_round;
     p->read_after = replica_last(r);
     p->read_commit = replica_committed(r);
@@ -306,11 +306,13 @@ void audit_member_received(struct audit_node *n, const struct audit_input *in)
     s->proven_before = m->peers[in->from.v - 1].proven;
     s->dropped = m->dropped;
 
-    if (in->msg->kind == MSG_READ_INDEX) {
+    if (in->msg->kind == MSG_READ_INDEX && in->msg->read_index.seq <= p->read_newest) {
+        s->owed = MSG_NONE; /* sim_traps has made it late, or repeated it */
+    } else if (in->msg->kind == MSG_READ_INDEX) {
         note_read(n, p, &in->msg->read_index);
     } else if (in->msg->kind == MSG_READ_ROUND_ANSWER &&
                in->msg->read_round_answer.term == replica_term(&m->replica)) {
-        p->round = in->msg->read_round_answer.round;
+        p->round = max(p->round, in->msg->read_round_answer.round);
     } else if (in->msg->kind == MSG_READ_INDEX_ANSWER) {
         s->reading = false;
     } else if (in->msg->kind == MSG_NOT_LEADER) {

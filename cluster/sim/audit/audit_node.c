@@ -1,6 +1,7 @@
 #include "cluster/sim/audit/audit_node.h"
 
 #include "cluster/sim/audit/audit_parts.h"
+#include "node/base/proc_set.h"
 
 /* NULL if the process is no running node. */
 static struct audit_node *node_of(struct audit *a, struct proc_id proc)
@@ -65,10 +66,12 @@ void audit_node_traced(struct audit *a, const struct event *e)
     }
     if (e->kind == EVENT_PROCESS_START) {
         start(a, n, e->proc);
+        a->had_bad_disks = (a->had_bad_disks & ~proc_set_of(e->proc)) | a->bad_disks;
     }
 
-    /* No step of an exercise damages a disk, so its servers have no reason to give up. */
-    if (e->kind == EVENT_PROCESS_STOP && a->rules.scope == AUDIT_RAFT) {
+    /* In an exercise, only a full or failing disk is a reason for a server to give up. */
+    if (e->kind == EVENT_PROCESS_STOP && a->rules.scope == AUDIT_RAFT &&
+        !proc_set_has(a->had_bad_disks, e->proc)) {
         audit_rule_always(n->c, e->text[0] == '\0',
                           "a server stops itself: "
                           "%s gives up with the error '%s'",

@@ -47,8 +47,11 @@ struct audit {
     const struct audit_input *input; /* that is being handled; or NULL */
 
     int64_t look_us;
-    uint64_t changes;      /* faults and heals so far */
-    bool faulty, silent;   /* a fault is active; one that delays or hides something is */
+    uint64_t changes;    /* faults and heals so far */
+    bool faulty, silent; /* a fault is active; one that delays or hides something is */
+    /* The nodes whose disks are full or fail now, and those that have had such a disk in this
+     * life. */
+    uint64_t bad_disks, had_bad_disks;
     int64_t changed_us;    /* the last fault, heal or start */
     int64_t silent_us;     /* when `silent` was last true */
     int64_t broken_us;     /* when the cluster was last less than whole */

@@ -294,6 +294,32 @@ TEST(test_member__an_unreachable_leader_hands_over)
     cluster_free(c);
 }
 
+TEST(test_member__a_grant_for_an_earlier_life_gives_no_lease)
+{
+    struct cluster *c = serving_patiently();
+    assert_true(cluster_until(c, all_leased, PATIENCE_MS));
+    const uint32_t leader = cluster_leader(c);
+    const uint32_t follower = (leader + 1) % c->n;
+
+    /* The answer to the first renewal of this life, which the network keeps. */
+    struct msg *msg = memory_new(1, sizeof *msg);
+    msg->kind = MSG_LEASE_GRANTED;
+    msg->lease_granted =
+        (struct msg_lease_granted){.term = replica_term(member_replica(c->nodes[leader].member)),
+                                   .seq = (c->nodes[follower].member->renew_seq >> 32 << 32) + 1,
+                                   .granted_ms = 2 * PATIENCE_MS};
+
+    cluster_kill(c, follower);
+    cluster_start(c, follower);
+    assert_true(cluster_until(c, all_leased, PATIENCE_MS));
+
+    struct member *m = c->nodes[follower].member;
+    member_message(m, cluster_now(), c->nodes[leader].id, msg);
+    assert_false(member_has_lease(m, instant_add(cluster_now(), duration_ms(PATIENCE_MS))));
+    free(msg);
+    cluster_free(c);
+}
+
 /* Old renewals can arrive late: after a stopped process resumes, or after a network cut heals. */
 TEST(test_member__stale_renewals_do_not_extend_the_leaders_lease)
 {

@@ -122,6 +122,23 @@ TEST_WITH(test_member_confirm__a_follower_asks_the_leader_for_each_read_at_once,
     }
 }
 
+TEST_WITH(test_member_confirm__a_request_that_was_overtaken_begins_no_round, NULL, end)
+{
+    begin(3);
+    begin_reads(follower, 1);
+    struct cluster_mail *late = take(MSG_READ_INDEX, leader);
+    begin_reads(follower, 1);
+    carry(MSG_READ_INDEX, leader);
+    struct cluster_mail *confirmation = answer_of(other);
+
+    deliver(late);
+    assert_null(take(MSG_READ_ROUND, other));
+
+    deliver(confirmation);
+    carry(MSG_READ_INDEX_ANSWER, follower);
+    assert_int_equal(follower->reads_n, 2);
+}
+
 TEST_WITH(test_member_confirm__a_round_from_before_a_read_does_not_confirm_it, NULL, end)
 {
     begin(3);
