@@ -66,6 +66,7 @@ SPECIAL = [
     Special(r"^chaos(?!.*--print)", "on real processes it takes minutes", instead=r"chaos --backend sim"),
     Special(r"^chaos(?!.*--topology)", "a small site takes less time", instead=r"chaos --topology small"),
     Special(r"--seeds 1\.\.\d+", "two seeds take less time", instead="--seeds 1..2"),
+    Special(r"^sim --raft --bug", "1 means that the bug has done harm", exits="1"),
     Special(r"^sweep(?!.*--seeds)", "two seeds take less time", instead="sweep --seeds 1..2"),
     Special(r"^sweep.* \./mine", "it needs a file", before=("cp deploy/experiments/packet-loss.yaml mine.yaml",)),
     Special(r"--phones 40000 --agents 5000", "that size needs an idle machine", instead="--phones 400 --agents 50"),
