@@ -21,7 +21,7 @@ answer() { play | sed -n '/^Step by step/,/^$/p'; }
     file 'logs: [{node: a, terms: [1, 1, 2]}, {node: b, terms: [1, 3]}, {node: c, terms: [1, 3]}]' \
         'when: [{step: cut, sides: "b / c"}, {step: time_out, target: a}]'
     run -0 --separate-stderr play --json
-    plain=$(jq -ce '[.raft.elections[] | [.step, .term, .by, .won]]' <<<"$output")
+    plain=$(jq -c '[.raft.elections[] | [.step, .term, .by, .won]]' <<<"$output")
     [[ "$plain" == '[[2,4,"step",false]'* ]]
 
     sed -i 's/\ba\b/old-leader/g; s/\bb\b/follower1/g; s/\bc\b/follower2/g' mine.yaml
@@ -95,7 +95,7 @@ answer() { play | sed -n '/^Step by step/,/^$/p'; }
 }
 
 @test "compiled: an exercise catches up in batches, unless it asks for single entries" {
-    took() { "$REHOME" events --run run --kind raft_caught_up --json | jq -se '[.. | objects | select(.kind? == "raft_caught_up") | .took_us][-1]'; }
+    took() { "$REHOME" events --run run --kind raft_caught_up --json | jq -s '[.. | objects | select(.kind? == "raft_caught_up") | .took_us][-1]'; }
     file 'servers: 3' 'raft: {pre_vote: true}' 'when: [{step: break, target: S3}, {step: entries, count: 40}, {step: heal}]'
     play --report run
     [ "$(took)" -lt 200000 ]
