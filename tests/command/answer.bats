@@ -15,7 +15,7 @@ setup() {
 play() {
     printf '%s\n' "$@" >mine.yaml
     run -0 --separate-stderr "$REHOME" scenario run ./mine.yaml --backend sim --quiet --report run
-    jq -e .raft run/verdict.json >raft.json
+    jq .raft run/verdict.json >raft.json
 }
 
 # facts KIND FIELDS EXPECTED: the facts of that kind, each as the jq array FIELDS.

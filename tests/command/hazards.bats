@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What an exercise can do to disks, clocks, and the messages of reads, leases and forwarded writes.
+# What an exercise can do to disks, clocks, Raft's rules, and the messages of reads, leases and forwarded writes.
 # bats file_tags=computes
 
 bats_require_minimum_version 1.5.0
@@ -58,4 +58,22 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
     file 'topology: small' 'drift_percent: 1' 'when: [{step: heal}]'
     run -78 play
     [[ "$output" == *"only an exercise takes drift_percent"* ]]
+}
+
+@test "hazards: the answer marks where a rule broke, and names the server that did wrong" {
+    file 'servers: 3' 'raft_bug: votes-twice' 'when:' '  - {at: 10ms, step: time_out, target: S3}' '  - {at: 20ms, step: time_out, target: S1}' \
+        '  - {at: 900ms, step: heal}'
+    run -1 play
+    [[ "$output" == *"time_out S1"*"S2 has voted twice in term 2: also for S3"*">>> "*"RAFT-1 breaks here: two leaders in term 2"*" heal, at"* ]]
+
+    sed -i '/raft_bug/d' mine.yaml
+    run -0 play
+    [[ "$output" != *">>>"* && "$output" != *twice* ]]
+}
+
+@test "hazards: a committed entry is lost when another is committed in its place, and not when that is appended" {
+    "$REHOME" sim --raft --bug counts-old-terms --print --quiet >mine.yaml || [ $? = 1 ]
+    run -1 play
+    last=$(grep -n 'time_out' <<<"$output" | tail -n 1 | cut -d: -f1)
+    (($(grep -n 'RAFT-3 breaks here' <<<"$output" | cut -d: -f1) > last))
 }

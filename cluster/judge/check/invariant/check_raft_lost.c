@@ -82,11 +82,13 @@ static int by_commit(const void *a, const void *b)
     return compare(x->commit->at.us, y->commit->at.us);
 }
 
-static void report(const struct history *h, const struct event *lost, const struct event *other,
+/* The entry is lost when the other one is committed, which may be long after that was appended. */
+static void report(const struct history *h, const struct event *lost, const struct entry *in_place,
                    struct check_result *ret)
 {
+    const struct event *other = in_place->event;
     const bool has_words = lost->text[0] != '\0';
-    ret->example = check_example_of(other);
+    ret->example = check_example_of(in_place->commit);
     check_report(ret, VERDICT_FAIL,
                  "entry %lld of term %lld%s%s%s is lost: %s committed it, and %s committed an "
                  "entry of term %lld in its place",
@@ -118,7 +120,7 @@ bool check_raft_lost_entry(const struct history *h, struct check_result *ret)
         lost = index_of(&all[i]) == index_of(&all[i - 1]) &&
                event_raft_entry_term(all[i].event) != event_raft_entry_term(before);
         if (lost) {
-            report(h, before, all[i].event, ret);
+            report(h, before, &all[i], ret);
         }
     }
 

@@ -229,7 +229,8 @@ json_t *ending_json(const struct judged *j)
     json_object_set_new(ending, "cost", json_text_of(summary_of(j, summary)));
     json_object_set_new(ending, "brief", json_text_of(summary_brief(j, summary)));
     json_object_set_new(ending, "lines", ending_lines_json(j));
-    json_object_set_new(ending, "raft", ending_raft_json(&j->figures, j->steps));
+    json_object_set_new(ending, "raft",
+                        ending_raft_json(&j->figures, j->steps, j->results, j->results_n));
     json_object_set_new(ending, "lesson", ending_lesson_json(j));
     json_object_set_new(ending, "never", never_json(j, ending));
     add_checks(j, ending);

@@ -1,5 +1,6 @@
 #include "cluster/judge/judgement/words/ending_raft.h"
 
+#include "cluster/judge/check/check.h"
 #include "cluster/judge/judgement/raft_entries.h"
 #include "cluster/judge/judgement/raft_json.h"
 #include "cluster/judge/judgement/raft_steps.h"
@@ -12,6 +13,14 @@
 
 #define SPELT_OUT_MAX 12 /* entries of one term in a row; more are counted */
 
+#define MARKS_MAX 3
+
+/* The failed checks that have a moment, in the order of time. */
+struct marks {
+    const struct check_result *at[MARKS_MAX];
+    size_t n, told;
+};
+
 /* A stretch of the run, and the rows that tell it. */
 struct telling {
     const struct run_figures *f;
@@ -19,6 +28,7 @@ struct telling {
     const json_t *step;        /* NULL: before the first, or in a run without steps */
     int64_t from_us, until_us; /* both belong to it, and perhaps also to its neighbours */
     json_t *rows;
+    struct marks *marks;
 };
 
 static bool is_within(const struct telling *telling, struct raft_story_moment m)
@@ -192,6 +202,43 @@ static void add_outcome(json_t *text, enum raft_story_outcome outcome, bool pre_
     }
 }
 
+/* The candidate, and those who have logged a vote for it. */
+static uint64_t logged_votes(const struct raft_story_election *e)
+{
+    uint64_t votes = proc_set_of(e->candidate);
+    PROC_SET_EACH (id, e->answered) {
+        votes |= e->ballots[id.v] == BALLOT_GRANTED ? proc_set_of(id) : 0;
+    }
+    return votes;
+}
+
+/* Name who has done wrong in an election of a run that has failed. */
+static void add_wrong_votes(const struct telling *telling, const struct raft_story_election *e)
+{
+    const struct topology *t = telling->f->effects.state.topology;
+    if (telling->marks->n == 0 || e->pre_vote) {
+        return;
+    }
+
+    PROC_SET_EACH (id, e->counted & ~logged_votes(e)) {
+        add_row(telling->rows, json_string(""),
+                json_sprintf("  %s has counted a vote that %s has not given it in this term",
+                             topology_name(t, e->candidate), topology_name(t, id)));
+    }
+
+    for (const struct raft_story_election *first = telling->f->story->elections; first < e;
+         first++) {
+        const bool is_rival = first->term == e->term && !first->pre_vote &&
+                              !proc_id_eq(first->candidate, e->candidate);
+        PROC_SET_EACH (id, is_rival ? logged_votes(first) & logged_votes(e) : 0) {
+            add_row(telling->rows, json_string(""),
+                    json_sprintf("  %s has voted twice in term %lld: also for %s",
+                                 topology_name(t, id), (long long)e->term,
+                                 topology_name(t, first->candidate)));
+        }
+    }
+}
+
 static void add_election(const struct telling *telling, const struct raft_story_election *e,
                          const struct raft_story_election *last)
 {
@@ -233,6 +280,7 @@ static void add_election(const struct telling *telling, const struct raft_story_
         json_text_add(text, " (%s)", why);
     }
     add_silent(rows, t, e);
+    add_wrong_votes(telling, e);
 }
 
 /* -- Other facts. -- */
@@ -522,28 +570,11 @@ static bool repeats_refusal(const struct telling *stretch, const char *result)
     return false;
 }
 
-/* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
- * it caused nothing. */
-static void add_step(json_t *rows, struct telling stretch)
+static void add_indented(json_t *rows, const json_t *inner)
 {
-    const json_t *step_or_null = stretch.step;
-    stretch.rows = json_array();
-    add_elections(&stretch, true);
-    add_requests(&stretch);
-
-    const json_int_t number = raft_steps_number(step_or_null);
-    const char *text = json_text_at(step_or_null, "text");
-    if (number > 0) {
-        add_row(rows, json_sprintf("%lld", (long long)number), json_text_of(text));
-    } else if (json_array_size(stretch.rows) > 0 && step_or_null == NULL) {
-        add_row(rows, json_string(""), json_string("at the start"));
-    } else if (json_array_size(stretch.rows) > 0) {
-        add_row(rows, json_text_of(json_text_at(step_or_null, "phase")), json_text_of(text));
-    }
-
     int width = 0;
-    for (size_t i = 0; i < json_array_size(stretch.rows); i++) {
-        const json_t *row = json_array_get(stretch.rows, i);
+    for (size_t i = 0; i < json_array_size(inner); i++) {
+        const json_t *row = json_array_get(inner, i);
         if (json_text_at(row, "label")[0] != '\0') {
             width = (int)strlen(json_text_at(row, "label")); /* also for the details below it */
         }
@@ -551,15 +582,79 @@ static void add_step(json_t *rows, struct telling stretch)
                 json_sprintf("  %-*s  %s", width, json_text_at(row, "label"),
                              json_text_at(row, "text")));
     }
+}
+
+/* The first failure that is still to be marked, if it came before `until_us`. */
+static const struct check_result *next_mark(const struct marks *marks, int64_t until_us)
+{
+    const bool is_due = marks->told < marks->n && marks->at[marks->told]->example.at_us < until_us;
+    return is_due ? marks->at[marks->told] : NULL;
+}
+
+/* Mark each failure of a step, and tell what came between and after them. What the servers do
+ * after the last step and the last failure teaches nothing, and can fill pages. */
+static void add_marks(json_t *rows, struct telling stretch)
+{
+    const int64_t until_us = stretch.until_us;
+    const struct check_result *mark = NULL;
+    while ((mark = next_mark(stretch.marks, until_us)) != NULL) {
+        add_row(rows, json_string(">>>"),
+                json_sprintf("  %s breaks here: %s", mark->id, mark->observed));
+        stretch.marks->told++;
+
+        const struct check_result *next = next_mark(stretch.marks, until_us);
+        if (next == NULL && raft_steps_number(stretch.step) == 0) {
+            return;
+        }
+
+        stretch.from_us = mark->example.at_us + 1;
+        stretch.until_us = next != NULL ? next->example.at_us : until_us;
+        stretch.rows = json_array();
+        add_elections(&stretch, true);
+        add_indented(rows, stretch.rows);
+        json_decref(stretch.rows);
+    }
+}
+
+/* Put what happened in a stretch under the row of its step. Only a step of `when` has a row even if
+ * it caused nothing. */
+static void add_step(json_t *rows, const struct telling *whole_step)
+{
+    const json_t *step_or_null = whole_step->step;
+    const json_int_t number = raft_steps_number(step_or_null);
+    const struct check_result *mark = next_mark(whole_step->marks, whole_step->until_us);
+    if (number == 0 && whole_step->marks->n > 0 &&
+        whole_step->marks->told == whole_step->marks->n) {
+        return;
+    }
+
+    struct telling stretch = *whole_step;
+    if (mark != NULL) {
+        stretch.until_us = mark->example.at_us;
+    }
+    stretch.rows = json_array();
+    add_elections(&stretch, true);
+    add_requests(&stretch);
+
+    const bool has_rows = json_array_size(stretch.rows) > 0;
+    const char *text = json_text_at(step_or_null, "text");
+    if (number > 0) {
+        add_row(rows, json_sprintf("%lld", (long long)number), json_text_of(text));
+    } else if (has_rows && step_or_null == NULL) {
+        add_row(rows, json_string(""), json_string("at the start"));
+    } else if (has_rows) {
+        add_row(rows, json_text_of(json_text_at(step_or_null, "phase")), json_text_of(text));
+    }
+    add_indented(rows, stretch.rows);
+    json_decref(stretch.rows);
 
     const char *result = json_text_at(step_or_null, "result");
-    if (number > 0 && result[0] != '\0' && !repeats_refusal(&stretch, result)) {
+    if (number > 0 && result[0] != '\0' && !repeats_refusal(whole_step, result)) {
         add_row(rows, json_string(""), json_sprintf("  %s", result));
-    } else if (number > 0 && json_array_size(stretch.rows) == 0 &&
-               json_object_get(step_or_null, "step") != NULL) {
+    } else if (number > 0 && !has_rows && json_object_get(step_or_null, "step") != NULL) {
         add_row(rows, json_string(""), json_string("  no effect shows before the next step"));
     }
-    json_decref(stretch.rows);
+    add_marks(rows, *whole_step);
 }
 
 static json_t *step_rows(const struct telling *whole)
@@ -571,7 +666,7 @@ static json_t *step_rows(const struct telling *whole)
     for (size_t i = 0; i <= json_array_size(played); i++) {
         const json_t *next = json_array_get(played, i);
         stretch.until_us = next != NULL ? raft_steps_began_us(next) : whole->until_us;
-        add_step(rows, stretch);
+        add_step(rows, &stretch);
 
         stretch.from_us = stretch.until_us;
         stretch.step = next;
@@ -593,10 +688,36 @@ static void add_lists(json_t *parts, struct telling whole)
     add_part(parts, "Writes and reads", whole.rows);
 }
 
-json_t *ending_raft_json(const struct run_figures *f, const json_t *steps)
+/* Several checks often find one failure. The first that names its moment stands for them. A
+ * step that has failed says so in its own row. */
+static struct marks find_marks(const struct check_result *results, size_t n)
 {
+    struct marks marks = {.n = 0};
+    for (int64_t after_us = 0; marks.n < MARKS_MAX; marks.n++) {
+        const struct check_result *first = NULL;
+        for (const struct check_result *r = results; r < results + n; r++) {
+            if (r->verdict == VERDICT_FAIL && strcmp(r->id, CHECK_STEP) != 0 &&
+                r->example.at_us > after_us &&
+                (first == NULL || r->example.at_us < first->example.at_us)) {
+                first = r;
+            }
+        }
+
+        if (first == NULL) {
+            break;
+        }
+        marks.at[marks.n] = first;
+        after_us = first->example.at_us;
+    }
+    return marks;
+}
+
+json_t *ending_raft_json(const struct run_figures *f, const json_t *steps,
+                         const struct check_result *results, size_t results_n)
+{
+    struct marks marks = find_marks(results, results_n);
     const struct telling whole = {
-        .f = f, .steps = steps, .from_us = INT64_MIN, .until_us = INT64_MAX};
+        .f = f, .steps = steps, .from_us = INT64_MIN, .until_us = INT64_MAX, .marks = &marks};
     if (f->story == NULL) {
         return NULL;
     }

@@ -4,6 +4,7 @@
 #ifndef CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_RAFT_H
 #define CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_RAFT_H
 
+#include "cluster/judge/check/history/verdict.h"
 #include "cluster/judge/judgement/run_figures.h"
 
 #include <jansson.h>
@@ -11,7 +12,9 @@
 #define ENDING_RAFT_ROWS_MAX 200 /* of a part; those in the middle are then left out */
 
 /* A list of parts, each with a "title" and "rows" of a "label" and a "text". A new reference; NULL
- * for any other cluster. `steps` as for raft_json. */
-json_t *ending_raft_json(const struct run_figures *f, const json_t *steps);
+ * for any other cluster. `steps` as for raft_json. The moments at which the first of `results`
+ * failed are marked among the steps. */
+json_t *ending_raft_json(const struct run_figures *f, const json_t *steps,
+                         const struct check_result *results, size_t results_n);
 
 #endif
