@@ -77,3 +77,17 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
     last=$(grep -n 'time_out' <<<"$output" | tail -n 1 | cut -d: -f1)
     (($(grep -n 'RAFT-3 breaks here' <<<"$output" | cut -d: -f1) > last))
 }
+
+@test "hazards: a list of faults ends although a step has stalled a disk before it" {
+    file 'servers: 3' 'faults: [{at: 50ms, for: 300ms, fault: crash, target: S1}]' \
+        'when: [{step: break, target: S3, how: disk_stall, by: 100ms}, {step: faults}, {step: heal}]'
+    run -0 timeout 60 "$REHOME" scenario run ./mine.yaml --backend sim --quiet
+    [[ "$output" == *"1 of 1 fault is made"*"S3 has a sound disk again"* ]]
+}
+
+@test "hazards: a wiped server gives its leader no majority" {
+    file 'servers: 3' 'raft: {pre_vote: true}' 'when:' '  - {step: break, target: S3, how: crash, wipe: true}' '  - {step: break, target: S2, how: hang}' \
+        '  - {step: heal, target: S3}' '  - {step: heal}'
+    run -0 play
+    [[ "$output" == *"S3 is back"*"S2 is back"* ]]
+}

@@ -92,7 +92,7 @@ static int find_process(struct scenario_step_state *st, struct scenario_fault *r
                                    .service = own ? step->service : st->trigger->service,
                                    .wipe = step->wipe};
     if (ret->how == FAULT_DISK_STALL) {
-        ret->until_us = scenario_step_now_us(st) + step->by.us;
+        ret->stalls_until_us = scenario_step_now_us(st) + step->by.us;
     } else if (step->by.us > 0) {
         text_add(ret->params.of[FAULT_PARAMS_LATENCY], FAULT_PARAMS_LEN, "%s",
                  scenario_time_of(step->by.us).text);

@@ -68,8 +68,18 @@ static struct proc_id find_laggard(const struct scenario_step_state *st, struct 
 {
     const struct msg_op_node_status *own = scenario_step_status(st, leader);
     const uint64_t goal = st->pace.goals[leader.v] != 0 ? st->pace.goals[leader.v] : own->last;
-    const uint64_t reached = scenario_reach(st, leader);
-    const bool commits = members_majority((struct members){own->voters, own->standbys}, reached);
+    uint64_t reached = scenario_reach(st, leader);
+
+    /* A server that has lost its disk helps with no commit, and takes no log until the others have
+     * made one. */
+    uint64_t helpers = reached;
+    PROC_SET_EACH (id, reached) {
+        helpers &= scenario_step_status(st, id)->abstains ? ~proc_set_of(id) : UINT64_MAX;
+    }
+    const bool commits = members_majority((struct members){own->voters, own->standbys}, helpers);
+    if (!commits) {
+        reached = helpers;
+    }
 
     PROC_SET_EACH (id, reached) {
         const struct msg_op_node_status *other = scenario_step_status(st, id);

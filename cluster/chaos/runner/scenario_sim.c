@@ -241,7 +241,7 @@ static enum fault_kind kind_of(const struct scenario_fault *f)
 static struct sim_fault fault_of(const struct scenario_fault *f)
 {
     struct sim_fault fault = {.kind = kind_of(f),
-                              .until_us = f->until_us,
+                              .until_us = max(f->until_us, f->stalls_until_us),
                               .target =
                                   proc_id_some(f->target) ? f->target : proc_set_first(f->cut.from),
                               .service = f->service,

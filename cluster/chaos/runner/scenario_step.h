@@ -21,8 +21,9 @@ struct scenario_fault {
     struct cut cut;
     bool wipe;
     struct fault_params params;
-    int64_t until_us; /* when a fault from the list `faults` ends; 0: a step undoes it */
-    uint32_t id;      /* in the list of faults; set when the fault is made */
+    int64_t until_us;        /* when a fault from the list `faults` ends; 0: a step undoes it */
+    int64_t stalls_until_us; /* of a step: when its stalled disk goes on by itself */
+    uint32_t id;             /* in the list of faults; set when the fault is made */
 };
 
 /* The operations that a step needs besides queries. scenario_live implements them for a real
