@@ -79,7 +79,7 @@ play() { "$REHOME" scenario run ./mine.yaml --backend sim --quiet "$@"; }
 }
 
 @test "hazards: a list of faults ends although a step has stalled a disk before it" {
-    file 'servers: 3' 'faults: [{at: 50ms, for: 300ms, fault: crash, target: S1}]' \
+    file 'servers: 3' 'lose_quorum: true' 'faults: [{at: 50ms, for: 300ms, fault: crash, target: S1}]' \
         'when: [{step: break, target: S3, how: disk_stall, by: 100ms}, {step: faults}, {step: heal}]'
     run -0 timeout 60 "$REHOME" scenario run ./mine.yaml --backend sim --quiet
     [[ "$output" == *"1 of 1 fault is made"*"S3 has a sound disk again"* ]]
