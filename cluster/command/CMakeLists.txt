@@ -70,7 +70,7 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/tests/sim/truth)
     rehome_link(rehome-witnessed USES command)
     add_dependencies(rehome-witnessed rehome_program_rehome)
     foreach(function world_new world_free world_inject world_heal world_tamper raft_new raft_tick raft_free life_raft_watch
-                     proc_ask proc_order proc_pause)
+                     traps_keep proc_ask proc_order proc_pause)
         target_link_options(rehome-witnessed PRIVATE LINKER:--wrap=sim_${function})
     endforeach()
     target_link_options(rehome-witnessed PRIVATE LINKER:--wrap=raft_transfer,--wrap=scenario_pace_begin)

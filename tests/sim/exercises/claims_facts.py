@@ -9,6 +9,7 @@ from case import FOR_EVER, Case, Step, counted, span
 from record import ELECTION_TIMEOUT_US, TIME_OUT_AT_ONCE, Json, Order, Record, is_majority, voters_of
 
 TICK_US = 31_000
+ROUNDING_US = 1_000  # a node counts milliseconds
 
 
 def change_text(item: Json) -> str:
@@ -124,10 +125,10 @@ def is_declined(case: Case, item: Json) -> bool:
 
 def is_caught_up(case: Case, item: Json) -> bool:
     """The time runs from a message of the leader, and the entries are those that the answer to it showed to be missing."""
-    began_us = item["at_us"] - item["took_us"]
+    began_us = item["at_us"] - item["took_us"] - ROUNDING_US
     received = case.record.find("receive", began_us, item["at_us"], node=item["node"], peer=item["peer"], type="appended")
     answers = [one for one in received if "match" in one]  # those of the leader's term
-    asked = case.record.find("send", began_us - 1500, began_us + 1500, node=item["node"], peer=item["peer"])
+    asked = case.record.find("send", began_us, began_us + 2 * ROUNDING_US, node=item["node"], peer=item["peer"])
     if not answers or not asked or answers[-1]["at"] != item["at_us"] or answers[-1]["index"] < answers[-1]["state"]["commit"]:
         return False
 
@@ -160,7 +161,7 @@ def judge_sentence(case: Case, item: Json, sort: str) -> None:
     case.same(f"{sort} text", item["text"], sentence.format(because=because, **item) if isinstance(sentence, str) else sentence(item))
 
     if sort == "step_down no_majority":
-        heard = case.record.heard_by(item["node"], item["at_us"], ELECTION_TIMEOUT_US - TICK_US)
+        heard = case.record.heard_by(item["node"], item["at_us"] - 1, ELECTION_TIMEOUT_US - TICK_US)
         case.demand(sort, not is_majority(heard, voters_of(states_at(case, item)[0]["members"])), item, heard)
 
 
@@ -181,10 +182,18 @@ def sort_of_refusal(order: Order, record: Record) -> str | None:
     return "declined refused" if verb == "snapshot" and is_done and order.answer["value"] <= order.answer["state"]["snapshot"] else None
 
 
+def ignored_handovers(record: Record) -> list[Json]:
+    """A leader repeats TimeoutNow, so only the first that a server gets in a term must be told."""
+    firsts = {(fact["node"], fact["term"]): fact for fact in reversed(record.find("receive", 0, FOR_EVER, type="timeout_now"))}
+    obeyed = {(one.candidate, one.at[0]) for one in record.rounds if one.cause == "handover"}
+    return [fact for fact in firsts.values() if (fact["node"], fact["at"]) not in obeyed and not fact["state"]["abstains"]]
+
+
 def judge_silence(case: Case, facts: list[Json]) -> None:
     told = Counter((f"{item['kind']} {item['what']}", item["node"], item["at_us"]) for item in facts)
     due = Counter((sort, order.node, order.answered[0]) for order in case.record.orders
                   if order.answered and (sort := sort_of_refusal(order, case.record)))
+    due.update(("declined refused", fact["node"], fact["at"]) for fact in ignored_handovers(case.record))
     due.update(("catch_up done", leader, at_us) for leader, at_us in case.record.catch_ups)
     case.demand("untold fact", not due - told, "nothing of it", [*(due - told)])
 
@@ -215,5 +224,5 @@ def judge(case: Case, raft: Json) -> list[tuple[Json, Step]]:
     case.same("facts", [item["at_us"] for item in raft["facts"]], sorted(item["at_us"] for item in raft["facts"]))
     judge_silence(case, raft["facts"])
     for turn in untold:
-        case.demand(f"untold {turn.kind} {turn.what}", turn.is_repetition, "nothing of it", turn)
+        case.demand(f"untold {turn.kind} {turn.what}", turn.is_optional, "nothing of it", turn)
     return pairs

@@ -38,9 +38,10 @@ def is_target(case: Case, step: Step, name: str) -> bool:
 
 # -- Faults. --
 
-@result("break", rf"({NAME}) (is down|is down, and has lost its disk|hangs|is unplugged|has a slow disk)")
+@result("break", rf"({NAME}) (is down|is down, and has lost its disk|hangs|is unplugged|has a \w+ disk)")
 def is_broken(case: Case, step: Step, name: str, state: str) -> object:
-    words = {"hang": "hangs", "unplug": "is unplugged", "disk_slow": "has a slow disk"}
+    words = {"hang": "hangs", "unplug": "is unplugged", "disk_slow": "has a slow disk", "disk_stall": "has a stalled disk",
+             "disk_full": "has a full disk", "disk_error": "has a failing disk"}
     return is_target(case, step, name) and any(
         state == words.get(fault["how"], "is down, and has lost its disk" if fault["wipe"] else "is down")
         for fault in case.find("fault", step, node=name, how=step.fields.get("how", "crash")))
@@ -78,7 +79,9 @@ def is_healed(case: Case, step: Step, text: str) -> object:
     def text_of(fault: Json) -> str:
         if fault["from"]:
             return f"{cut_text(fault)} are no longer cut"
-        return f"{fault['node']} {'has a fast disk again' if fault['how'] == 'disk_slow' else 'is back'}"
+        if fault["how"].startswith("disk_"):
+            return f"{fault['node']} has a {'fast' if fault['how'] == 'disk_slow' else 'sound'} disk again"
+        return f"{fault['node']} is back"
 
     whom = step.fields.get("target", step.fields.get("sides"))
     healed = "; ".join(text_of(fact) for fact in case.find("heal", step))
@@ -97,12 +100,32 @@ def is_untouched(case: Case, step: Step, sides: str) -> object:
     return sides == step.fields["sides"] and not case.find("tamper", step)
 
 
+def trapped(case: Case, step: Step) -> list[Json]:
+    """The messages of the step's kind that any trap has caught since."""
+    kinds = {"reads": ("read_",), "leases": ("lease_",), "writes": ("propose", "not_leader")}[step.fields["of"]]
+    return [fact for fact in case.record.by_kind["trap"] if fact["moment"] > step.began and fact["message"].startswith(kinds)]
+
+
+@result("drop delay duplicate", rf"the next (\w+) from ({NAME}) to ({NAME}) is (\w+)")
+def is_trapped(case: Case, step: Step, message: str, sender: str, receiver: str, fate: str) -> object:
+    word = step.fields["step"]
+    caught = [(fact["message"], fact["node"], fact["peer"], fact["kept"]) for fact in trapped(case, step)]
+    fates = {"drop": "dropped", "delay": "delayed", "duplicate": "duplicated"}
+    return fate == fates[word] and (message, sender, receiver, word != "duplicate") in caught
+
+
+@result("drop delay duplicate", r"no such message came")
+def is_not_trapped(case: Case, step: Step) -> object:
+    others = [other for other in case.steps if other is not step and other.fields.get("of") == step.fields["of"]]
+    return len(trapped(case, step)) <= len(others)
+
+
 @result("", r"(?:left out|given up): (?:no process is (leader|follower) at the moment|there is no (leader)(?: at the moment| to ask)?)")
 def has_no_role(case: Case, step: Step, role: str | None, leader: str | None) -> object:
-    """Without a leader, nobody follows."""
+    """Without a leader, nobody follows. A server that hangs, or is unplugged, cannot be asked."""
     def has(name: str, wanted: str | None) -> bool:
-        return all(state["role"] == wanted and not state["hangs"] and name in voters_of(state["members"])
-                   for state in first_states(case, name, step))
+        return bool(case.record.reached_by(name, step.began)) and all(
+            state["role"] == wanted and name in voters_of(state["members"]) for state in first_states(case, name, step))
 
     return any(not any(has(name, wanted) for name in case.record.servers) for wanted in ("leader", role or leader))
 
@@ -242,6 +265,14 @@ def has_passed(case: Case, step: Step) -> object:
     return step.ended[0] - step.began[0] >= 1000 * step.fields["within"].ms
 
 
+@result("", rf"({NAME}) does not catch up with the leader ({NAME})")
+def is_behind(case: Case, step: Step, name: str, leader: str) -> object:
+    if name == leader or not {name, leader} <= {*case.record.servers}:
+        return False
+    own, other = case.record.state(name, step.ended), case.record.state(leader, step.ended)
+    return other["role"] == "leader" and (own["term"] != other["term"] or own["applied"] < other["end"])
+
+
 @result("entries", r"(1 more entry is|\d+ more entries are) committed")
 def has_grown(case: Case, step: Step, count: str) -> object:
     """The workload of a list `faults` commits entries too, also between the looks of the step."""
@@ -269,7 +300,8 @@ def has_skipped_fault(case: Case, step: Step, name: str) -> object:
 
 @result("snapshot", r"every member with a lease has a snapshot")
 def have_snapshots(case: Case, step: Step) -> object:
-    return all(case.states(order.node, step)[-1]["snapshot"] > 0 for order in case.orders(step, "snapshot"))
+    obeyed = [order for order in case.orders(step, "snapshot") if order.answer and order.answer["reason"] == "none"]
+    return all(case.states(order.node, step)[-1]["snapshot"] > 0 for order in obeyed)
 
 
 @result("quorum no_quorum accepted refused healthy settled until", r"that is so")
@@ -280,11 +312,16 @@ def has_come_true(case: Case, step: Step) -> object:
     return {"no_quorum": is_unled, "accepted": "none" in reasons, "refused": reasons - {"none"}}.get(step.fields["step"], is_led)
 
 
+@result("accepted refused", rf"({NAME})(?:: (\w+)| did not answer)")
+def has_answered_otherwise(case: Case, step: Step, name: str, reason: str | None) -> object:
+    return any(order.node == name and (order.answer or {}).get("reason") == reason for order in case.orders(step, "forward"))
+
+
 # -- The list. --
 
 def line_of(fields: Json) -> str:
     line = f"{fields['step']} {fields.get('target', fields.get('sides', ''))}".strip()
-    for key in ("how", "one_way", "wipe", "by", "within", "count", "at"):
+    for key in ("how", "one_way", "wipe", "of", "by", "within", "count", "at"):
         if key in fields and (key != "within" or fields["step"] == "look_on"):
             line += f", {key}: {f'{fields[key].ms}ms' if isinstance(fields[key], Time) else str(fields[key]).lower()}"
     return line

@@ -13,7 +13,7 @@ from case import NAME, Case, span
 from claims_elections import ballot_of, reasons_of, votes_of
 from record import Json, Moment, Order, Round, is_majority
 
-TITLES = ["Step by step", "Logs at the end (the term of each entry; a new leader adds one or two empty ones)", "Entries"]
+TITLES = ["Step by step", "Logs at the end (the term of each entry; a new leader adds one or two empty ones)", "Entries", "Reads"]
 GAP = r"\((\d+) more; --json has them\)"
 NAMES = rf"{NAME}(?:, {NAME})*"
 ELECTION = (rf"(?:term (\d+)|terms (\d+)-(\d+)) ({NAME}) (wins|loses|still stands)( (?:in )?the pre-vote)?( each time)?"
@@ -246,6 +246,16 @@ def judge_entries(case: Case, rows: list[Json], entries: list[Json]) -> None:
     case.demand("row entry", not entries, "nothing of them", entries)
 
 
+def judge_reads(case: Case, rows: list[Json], operations: list[Json]) -> None:
+    """The sum in the ending's summary. With a list `faults`, it also counts the reads of the workload."""
+    reads = [item for item in operations if item["kind"] == "read"]
+    refused, unanswered = (sum(item["outcome"] == outcome for item in reads) for outcome in ("refused", "unknown"))
+    text = f"Reads: {sum(item['stale'] for item in reads)} of {len(reads)} stale, {refused} refused"
+    if "faults" not in case.exercise.fields:
+        wanted = [f"{text}, {unanswered} unanswered." if unanswered else f"{text}."] if reads else []
+        case.same("row reads", [row["text"] for row in rows], wanted)
+
+
 def judge_object(case: Case, raft: Json) -> list[Untold]:
     """Returns the items of each step."""
     case.keys("raft", raft, "elections pre_votes operations logs entries facts steps complete")
@@ -272,3 +282,4 @@ def judge_rows(case: Case, raft: Json, parts: list[Json], items: list[Untold]) -
     for row, item in zip(parts[1]["rows"], raft["logs"]):
         judge_log(case, row, item)
     judge_entries(case, parts[2]["rows"], raft["entries"])
+    judge_reads(case, parts[3]["rows"], raft["operations"])

@@ -2,8 +2,8 @@
 """compare.py FIRST..LAST [--shrink]: draws an exercise from each seed, and compares every statement of its answer with what happened.
 
 The truth comes from witness.c, which sees the messages, disks and orders of the simulation, and no event. A row or a key that the test
-does not know fails it, and so does a fact that the answer leaves out. It does not judge the verdict, or the sentences below the logs.
-Of a story so long that the ending shortens it, it judges only the JSON.
+does not know fails it, and so does a fact that the answer leaves out. It does not judge the verdict, the checks, or the summary
+of the faults. Of a story so long that the ending shortens it, it judges only the JSON.
 
 Each exercise is played again with other names and other spellings of its times, and must get the same answer. Then lies.py falsifies
 each kind of statement, which must be caught. --shrink prints the fewest steps of a wrong exercise.
@@ -14,6 +14,7 @@ import contextlib
 import copy
 import json
 import os
+import re
 import sqlite3
 import subprocess
 import sys
@@ -33,7 +34,7 @@ from record import Json, Record
 
 REHOME = os.environ.get("REHOME", str(Path(__file__).resolve().parents[3] / "build/release/cluster/command/rehome-witnessed"))
 JUDGED = (0, 1, 3)  # the exit codes of a verdict
-PATIENCE_S = 300
+PATIENCE_S = 120
 
 
 @dataclass
@@ -62,6 +63,9 @@ def play(text: str) -> Run:
         rows = " ".join(f"{part['title']} " + " ".join(f"{row['label']} {row['text']}" for row in part["rows"]) for part in parts)
         if " ".join(rows.split()) not in " ".join(done.stdout.split()):
             raise Wrong(f"the terminal: it shows other rows than verdict.json has\n{done.stdout}")
+
+        reads = [{"label": "", "text": text} for text in re.findall(r"Reads: [^.]*\.", verdict["ending"]["cost"])]
+        parts.append({"title": "Reads", "rows": reads})
         return Run(done.returncode, {"raft": verdict["raft"], "parts": parts}, played, (home / "witnessed").read_text(encoding="utf-8"))
 
 

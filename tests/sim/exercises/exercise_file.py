@@ -98,10 +98,11 @@ class Exercise:
         return f"{','.join(sorted(names[:some]))} / {','.join(sorted(names[some:some + self.random.choice([1, 5, 5])]))}"
 
     def draw_break(self) -> Json:
-        how = self.random.choice(["crash", "crash", "power", "stop", "hang", "unplug", "disk_slow"])
+        how = self.random.choice(["crash", "crash", "power", "stop", "hang", "unplug", "disk_slow",
+                                  self.random.choice(["disk_stall", "disk_full", "disk_error"])])
         step: Json = {"target": self.target(), "how": how}
-        if how == "disk_slow":
-            return step | {"by": self.time(5, 40)}
+        if how in ("disk_slow", "disk_stall"):
+            return step | {"by": self.time(5, 40) if how == "disk_slow" else self.time(100, 300)}
 
         # Two lost disks could take committed entries with them.
         if how in ("crash", "power") and self.chance(0.15) and not any("wipe" in other for other in self.steps):
@@ -139,12 +140,17 @@ class Exercise:
         return {"target": target}
 
     def draw_tampering(self, word: str) -> Json:
+        """It follows a write, so that messages are in flight, or it waits for a message of another kind."""
+        by = {} if word == "drop" else {"by": self.time(20, 100, 400)}
+        if self.chance(0.3):
+            return {"sides": self.sides(), "of": self.random.choice(["reads", "leases", "writes"])} | by
+
         sender = self.server()
         self.steps.append(self.when(0) | {"step": "write", "target": sender, "value": 100 + len(self.steps)})
         self.now_ms += 1
         others = [name for name in self.servers if name != sender]
         sides = f"{sender} / {','.join(sorted(self.random.sample(others, self.random.randint(1, len(others)))))}"
-        return {"sides": self.random.choice([sides, "leader / rest"])} | ({} if word == "drop" else {"by": self.time(20, 100, 400)})
+        return {"sides": self.random.choice([sides, "leader / rest"])} | by
 
     def draw_faults(self) -> Json:
         self.fields["faults"] = [{"at": Time(50), "fault": "crash", "target": self.server(), "for": Time(300)}]

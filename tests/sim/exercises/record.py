@@ -40,7 +40,7 @@ class Round:
     when_giving_way: list[set[str]] = field(default_factory=list)  # its votes whenever it granted another candidate's pre-vote
     end: str | None = None  # in the words of the answer's `ended`
     has_waited: bool = False  # for an election timeout
-    has_lost_leader: bool = False  # the last one that it followed has gone down
+    has_lost_leader: bool = False  # the connection to the last one that it followed may have closed
 
     @property
     def first_cause(self) -> str:
@@ -56,7 +56,7 @@ class Turn:
     what: str
     fields: Json
     extras: Json = field(default_factory=dict)
-    is_repetition: bool = False  # it need not be told
+    is_optional: bool = False  # it need not be told
 
 
 @dataclass
@@ -73,7 +73,7 @@ class Server:
     name: str
     runs: bool = False
     hangs: bool = False
-    deaths: int = 0
+    was_lost: bool = False  # it has gone down, or a fault has hit its connections
     state: Json = field(default_factory=lambda: {"role": "follower", "term": 0, "commit": 0, "stored": 0, "members": {}, "installs": False})
     states: list[Json] = field(default_factory=list)  # all that it has had; the role is `down` between its lives
     log: dict[int, Json] = field(default_factory=dict)  # also what it has compacted
@@ -127,7 +127,7 @@ class Record:
             server = self.servers.get(fact["node"]) or self.servers.setdefault(fact["node"], Server(fact["node"]))
             fact["state"], fact["handles"], fact["last"] = server.state, server.handles, server.last
             self.by_kind[fact["what"]].append(fact)
-            if fact["what"] not in ("step", "heal", "tamper"):
+            if fact["what"] not in ("step", "heal", "tamper", "trap"):
                 getattr(self, f"take_{fact['what']}")(server, fact)
 
     def turn(self, server: Server, kind: str, what: str, **fields: Any) -> None:
@@ -150,14 +150,29 @@ class Record:
         server.last = max(server.last, fact["snapshot"])
         server.last_term = server.log.get(server.last, {"term": 0})["term"]
 
+    def undo_last_turn(self, server: Server) -> None:
+        """A server whose disk fails to store a term ends at once, and that term has had no effect."""
+        earlier = [state for state in server.states if state["at"] < self.now[0]]
+        if earlier and earlier[-1]["term"] < server.state["term"]:
+            server.state = server.state | {"term": earlier[-1]["term"]}
+            for turn in self.turns:
+                turn.is_optional |= (turn.node, turn.at[0]) == (server.name, self.now[0])
+            if earlier[-1]["role"] == "candidate":
+                server.stands = next(one for one in reversed(self.rounds) if one.candidate == server.name)
+
     def take_down(self, server: Server, _: Json) -> None:
+        if not self.by_kind["step"] or self.by_kind["step"][-1]["at"] < self.now[0]:
+            self.undo_last_turn(server)
+
         self.end_round(server, "down")
-        server.deaths, server.stood = server.deaths + 1, None
+        server.was_lost, server.stood = True, None
         server.runs, server.hangs, server.is_ordered = False, False, False
         server.state = server.state | {"role": "down", "installs": False}
         self.note_state(server)
 
     def take_fault(self, server: Server, fact: Json) -> None:
+        for name in fact["from"] + fact["to"] + [server.name] * (fact["how"] in ("unplug", "hang")):
+            self.servers[name].was_lost = True
         if fact["wipe"]:
             server.log, server.last, server.covered = {}, 0, 0
             server.state = server.state | {"term": 0, "commit": 0}
@@ -248,7 +263,7 @@ class Record:
         voters = voters_of(server.state["members"])
         server.stands = Round(self.now, server.name, term, is_pre_vote, cause, voters, trial if has_won_trial else None)
         server.stands.has_waited = self.now[0] - server.quiet_since_us >= ELECTION_TIMEOUT_US
-        server.stands.has_lost_leader = server.leader is not None and self.servers[server.leader].deaths > 0
+        server.stands.has_lost_leader = server.leader is not None and self.servers[server.leader].was_lost
         server.stood = server.stood if is_pre_vote else server.stands
         server.is_ordered, server.quiet_since_us = False, self.now[0]
         self.rounds.append(server.stands)

@@ -72,7 +72,7 @@ class Leaders:
     def take_send(self, fact: Json) -> None:
         follower = self.follower(fact)
         if fact["type"] == "timeout_now":
-            self.turn(fact, "handover", "told", peer=fact["peer"], term=fact["term"]).is_repetition = fact["node"] in self.told
+            self.turn(fact, "handover", "told", peer=fact["peer"], term=fact["term"]).is_optional = fact["node"] in self.told
             self.told.add(fact["node"])
         elif fact["type"] == "append" and follower.begun:
             follower.resent.append(fact["index"] + 1)

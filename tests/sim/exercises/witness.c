@@ -7,6 +7,7 @@
 #include "cluster/chaos/runner/scenario_pace.h"
 #include "cluster/sim/sim_life.h"
 #include "cluster/sim/sim_raft.h"
+#include "cluster/sim/sim_traps.h"
 #include "cluster/sim/sim_world.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
@@ -24,6 +25,7 @@ WRAPPED(sim_world_free);
 WRAPPED(sim_world_inject);
 WRAPPED(sim_world_heal);
 WRAPPED(sim_world_tamper);
+WRAPPED(sim_traps_keep);
 WRAPPED(sim_raft_new);
 WRAPPED(sim_raft_tick);
 WRAPPED(sim_raft_free);
@@ -449,6 +451,19 @@ void __wrap_sim_world_tamper(struct sim_world *world, enum sim_world_tamper how,
                                         [SIM_WORLD_DUPLICATE] = "duplicated"};
     note(message->from, "tamper", json_pack("{s:s}", "fate", fates[how]));
     __real_sim_world_tamper(world, how, message, by_us);
+}
+
+bool __wrap_sim_traps_keep(struct sim_traps *traps, struct proc_id from, struct proc_id to,
+                           const struct msg *msg)
+{
+    const uint32_t set_n = traps->set_n;
+    const bool keeps = __real_sim_traps_keep(traps, from, to, msg);
+    if (traps->set_n < set_n) {
+        note(from, "trap",
+             json_pack("{s:o, s:s, s:b}", "peer", name_of(to.v), "message", msg_name(msg->kind),
+                       "kept", keeps));
+    }
+    return keeps;
 }
 
 static void on_answer(void *, struct proc_id from, const struct msg *msg)
