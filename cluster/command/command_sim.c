@@ -92,12 +92,13 @@ static struct failure *add_failure(struct range *r, uint64_t seed)
     return f;
 }
 
-/* Drawn faults are a search for a failed check, and a saved classroom is a recording. Both often
+/* A drawn seed is a search for a failed check, and a saved classroom is a recording. Both often
  * leave some check without a case. Any other scenario is a test that must pass. */
 static bool must_pass(const struct range *r)
 {
     const struct scenario *s = r->ask.scenario;
-    return s != NULL && !s->drawn && (s->actions_count == 0 || r->verdict.unplayed);
+    const bool is_seed = s != NULL && s->drawn && s->exact;
+    return s != NULL && !is_seed && (s->actions_count == 0 || r->verdict.unplayed);
 }
 
 static size_t count_failed(const struct range *r)

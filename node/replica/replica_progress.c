@@ -171,14 +171,32 @@ static void count_refusal(const struct replica *r, struct replica_follower *f, s
     }
 }
 
+static void end_repair(const struct replica *r, struct replica_follower *f, struct proc_id peer)
+{
+    const struct replica_repair *repair = &f->repair;
+    raft_index match = 0;
+    if (repair->refusals > 0 && raft_match_index(&r->raft, peer.v, &match) == 0 &&
+        match >= repair->refused) {
+        trace_repair(r, peer, repair->by_snapshot ? RAFT_CAUSE_BY_SNAPSHOT : RAFT_CAUSE_REPAIRED,
+                     repair->by_snapshot ? 0 : repair->from, repair->refusals);
+        f->repair = (struct replica_repair){0};
+    }
+}
+
 void replica_progress_send(struct replica *r, const struct raft_message *message)
 {
     const bool is_snapshot = message->type == RAFT_INSTALL_SNAPSHOT;
     const struct raft_append_entries *m = &message->append_entries;
-    struct replica_follower *f = is_snapshot || message->type == RAFT_APPEND_ENTRIES
-                                     ? follower_of(r, message->server_id)
-                                     : NULL;
+    const struct proc_id peer = {(uint16_t)message->server_id};
+    struct replica_follower *f = follower_of(r, message->server_id);
     if (f == NULL) {
+        return;
+    }
+
+    /* libraft acts on an answer before the next poll, with more entries or the order to stand. A
+     * repair that the answer has completed must end before those. */
+    end_repair(r, f, peer);
+    if (!is_snapshot && message->type != RAFT_APPEND_ENTRIES) {
         return;
     }
 
@@ -188,8 +206,8 @@ void replica_progress_send(struct replica *r, const struct raft_message *message
     struct replica_repair *repair = &f->repair;
     if (is_snapshot) {
         repair->by_snapshot = repair->refusals > 0;
-        trace(r, EVENT_RAFT_SNAPSHOT_SENT, (struct proc_id){(uint16_t)message->server_id},
-              message->install_snapshot.last_index, replica_term(r));
+        trace(r, EVENT_RAFT_SNAPSHOT_SENT, peer, message->install_snapshot.last_index,
+              replica_term(r));
     } else if (repair->refusals > 0 && (repair->from == 0 || m->prev_log_index < repair->from)) {
         repair->from = m->prev_log_index + 1;
     }
@@ -286,13 +304,7 @@ void replica_progress_poll(struct replica *r)
                                                          .value2 = (int64_t)unconfirmed});
         }
 
-        const struct replica_repair *repair = &f->repair;
-        if (repair->refusals > 0 && row->match >= repair->refused) {
-            trace_repair(r, row->node,
-                         repair->by_snapshot ? RAFT_CAUSE_BY_SNAPSHOT : RAFT_CAUSE_REPAIRED,
-                         repair->by_snapshot ? 0 : repair->from, repair->refusals);
-            f->repair = (struct replica_repair){0};
-        }
+        end_repair(r, f, row->node);
 
         if (f->lacked != 0 && row->match >= replica_committed(r)) {
             trace(r, EVENT_RAFT_CAUGHT_UP, row->node, f->lacked,

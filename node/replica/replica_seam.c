@@ -417,8 +417,8 @@ static int seam_send(struct raft_io *io, struct raft_io_send *req,
     replica_members_send(r, &fixed);
     replica_patience_send(r, &fixed);
     replica_campaign_send(r, &fixed);
-    replica_handover_send(r, &fixed);
     replica_progress_send(r, &fixed);
+    replica_handover_send(r, &fixed);
     replica_votes_trace(r, &fixed);
     return r->io_send(io, req, &fixed, cb);
 }

@@ -131,3 +131,30 @@ facts() { jq_true --arg kind "$1" "[.facts[] | select(.kind == \$kind) | $2] == 
         ["empty", null, null, ["S1", "S2"], []], ["write", "7", "21", ["S1"], ["S2"]]] and [.logs[].stored] == [3, 2, 0]' <raft.json
     [[ "$output" == *"entry 3 not on disk"*"term 2, write of 7 = 21; on disk at S1; not on disk at S2"* ]]
 }
+
+@test "answer: a fault stands before what it causes, and a repair before the order to stand" {
+    play 'servers: 3' 'when:' '  - {at: 10ms, step: time_out, target: S1}' '  - {at: 90ms, step: cut, sides: "S1,S3 / S2"}' \
+        '  - {at: 100ms, step: write, target: S1, value: 21}' '  - {at: 150ms, step: heal}' '  - {at: 151ms, step: lead, target: S2}' \
+        '  - {at: 400ms, step: break, target: S2}' '  - {at: 1s, step: read, target: S1}'
+    [[ "$output" == *"no longer cut"*"has repaired the log of S2"*"tells S2 to stand at once"*"S2 is down"*" wins "* ]]
+}
+
+@test "answer: entries leave the value of a write alone, and a snapshot names who has one" {
+    play 'servers: 3' 'when: [{step: cut, sides: "S1,S2 / S3"}, {step: write, target: S1, value: 22}, {step: entries, count: 30},' \
+        '       {step: snapshot}, {step: read, target: S1}]'
+    [[ "$output" == *"S1,S2 have a snapshot"*"read of 1001: 22"* ]]
+}
+
+@test "answer: a server whose links are not back at the end is not down" {
+    play 'servers: 5' 'link_latency: 35ms' 'raft: {pre_vote: false, fast_failover: false}' 'when:' '  - {at: 10ms, step: time_out, target: S4}' \
+        '  - {at: 411ms, step: break, target: S3, how: unplug}' '  - {at: 425ms, step: write, target: S5, value: 104}' \
+        '  - {at: 425ms, step: break, target: S5, how: stop}' '  - {at: 1s, step: write, target: S4, value: 106}'
+    jq_true '[.logs[] | select(.state == "down") | .node] == ["S5"]' <raft.json
+}
+
+@test "answer: a repair that sends no entry again goes back to none" {
+    play 'servers: 3' 'raft_latency: 5ms' 'raft: {fast_failover: true, reads: entry, snapshot_keeps: 1, snapshot_every: 4}' 'when:' \
+        '  - {step: remove, target: S1}' '  - {step: break, target: S3, how: hang}' '  - {step: write, target: S2, value: 106}' \
+        '  - {step: drop, sides: leader / rest}' '  - {step: write, target: leader, value: 108}' '  - {step: heal}'
+    facts repair 'select(.peer == "S3") | [.what, .index]' '[["repaired", null]]'
+}

@@ -19,7 +19,7 @@ is() { jq_true "$1" <<<"$output" >/dev/null || { echo "not: $1 in $output" && fa
 
 # with FAULT...: print a drawn scenario with its faults replaced by FAULTs.
 with() {
-    "$REHOME" "${virtual[@]}" --seed 1 --print | sed '/^faults:/q; s/^backends: .*/backends: [netns, sim]/; /step: faults/s/15s/1s/'
+    "$REHOME" "${virtual[@]}" --seed 1 --print | sed '/^faults:/q; s/^drawn: true/drawn: false/; s/^backends: .*/backends: [netns, sim]/; /step: faults/s/15s/1s/'
     printf '  - {%s}\n' "$@"
 }
 
@@ -80,6 +80,8 @@ END
     with "at: 0s, for: 1s, fault: crash, target: sub1" "at: 0s, for: 1s, fault: rot, target: pga" >unfit.yaml
     run -3 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
     [[ "$output" == *"pga is not a node"* ]]
+    sed -i 's/^drawn: false/drawn: true/' unfit.yaml
+    run -3 "$REHOME" sim --scenario ./unfit.yaml --seeds 1
     with 'at: 0s, for: 1s, fault: crash, target: "controller:B"' >nobody.yaml
     run -3 "$REHOME" sim --scenario ./nobody.yaml --seeds 1 --report run
     [[ "$output" == *"only 0 of 1 faults could be made: no process is controller:B"* ]]

@@ -39,7 +39,7 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
         name=$(basename "$lesson" .yaml)
         run --separate-stderr "$REHOME" sim --scenario "$name" --json --quiet
         expected='.failed == [] and .verdict == "pass"'
-        [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "RAFT-3" and (.observed | test("^entry [0-9]+ of term .* is lost[^;]*; LEADER-COMPLETENESS, too; STATE-MACHINE-SAFETY, too$"))'
+        [ "$name" != figure-8-bug ] || expected='.failures[0] | .check == "LEADER-COMPLETENESS" and (.observed | test("^S2 became leader without entry 5 of term 2[^;]*; RAFT-3, too; STATE-MACHINE-SAFETY, too$"))'
         jq_true "$expected" <<<"$output"
         [ "$("$sanitized" sim --scenario "$name" --json --quiet 2>/dev/null | jq .digest)" = "$(jq .digest <<<"$output")" ]
     done

@@ -376,5 +376,5 @@ failing() {
     sed -E -e '/step: healthy/r tests/command/recover/prelude.txt' -e '/step: until/s/(, and leads term|: match)? [0-9]"/"/' \
         -e 's/^.*S1 notes for S3.*/  - {step: until, within: 3s, text: S3 has entry}\n&/' deploy/lessons/figure-8-bug.yaml >"$file.yaml"
     run -1 "$REHOME" sim --scenario "$file.yaml" --quiet
-    [[ "$output" == *"RAFT-3: entry 20000"*" is lost"* ]]
+    [[ "$output" == *"without entry 20000"*"RAFT-3, too"* && "$output" == *"failed: entry 20000"*" is lost"* ]]
 }

@@ -174,7 +174,7 @@ refused() {
 
 @test "exercise: a server that learns of its removal stops the campaign that it began when its leader died" {
     file 'servers: 4' 'raft: {pre_vote: true, fast_failover: true}' 'link_jitter: 8ms' 'when:' \
-        '  - {at: 230ms, step: remove, target: S3}' \
+        '  - {at: 341ms, step: remove, target: S3}' \
         '  - {at: 420ms, step: lead, target: S4}' \
         '  - {at: 520ms, step: break, target: S2}'
     run -0 --separate-stderr play --json
@@ -182,13 +182,13 @@ refused() {
 }
 
 @test "timed: a majority need not settle if it needs the vote of a standby whose promotion was overwritten" {
-    file 'servers: 5' 'raft_latency: 1ms' 'when:' \
+    file 'servers: 5' 'raft_latency: 1ms' 'raft_batch: 1' 'when:' \
         '  - {at: 10ms, step: time_out, target: S5}' \
-        '  - {at: 14ms, step: remove, target: S4}' \
+        '  - {at: 20ms, step: remove, target: S4}' \
         '  - {at: 30ms, step: break, target: S5}' \
-        '  - {at: 38ms, step: add, target: S4}' \
-        '  - {at: 40ms, step: remove, target: S2}' \
         '  - {at: 50ms, step: time_out, target: S3}' \
+        '  - {at: 63ms, step: remove, target: S2}' \
+        '  - {at: 82ms, step: add, target: S4}' \
         '  - {at: 100ms, step: heal}' \
         '  - {at: 110ms, step: cut, sides: "S3 / S1,S2,S4,S5"}' \
         '  - {at: 120ms, step: time_out, target: S1}' \

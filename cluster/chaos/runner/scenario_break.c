@@ -223,6 +223,7 @@ static int make_lasting(struct scenario_step_state *st, find_fault *find)
     TRY(aim(st, find, &f));
     TRY(make(st, &f));
     st->faults[st->faults_n++] = f;
+    st->is_result_first = true;
     return OUTCOME_DONE;
 }
 
@@ -325,6 +326,7 @@ static int undo(struct scenario_step_state *st, const struct scenario_whom *whom
     }
 
     st->faults_n = left;
+    st->is_result_first = true;
     if (met == 0 && whom->kind != SCENARIO_WHOM_NOBODY) {
         return outcome_error(OUTCOME_CONFIG, NULL, "there is no active fault for '%s'",
                              whom->words);

@@ -104,6 +104,9 @@ void scenario_record_played(struct scenario_phases *p, const struct scenario_ste
     if (st->result[0] != '\0') {
         json_object_set_new(one, "result", json_text_of(st->result));
     }
+    if (st->is_result_first) {
+        json_object_set_new(one, "result_first", json_true());
+    }
 
     json_array_append_new(p->played, one);
     if (st->order != 0 || st->trap != 0) {

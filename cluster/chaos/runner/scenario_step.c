@@ -14,7 +14,10 @@
 #include "cluster/chaos/runner/scenario_traffic.h"
 #include "cluster/chaos/runner/scenario_workload.h"
 #include "cluster/terminal/tick.h"
+#include "node/base/design.h"
 #include "node/base/minmax.h"
+#include "node/base/plural.h"
+#include "node/base/proc_set.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -122,7 +125,16 @@ static int snapshot(struct scenario_step_state *st)
     }
 
     TRY(scenario_condition_snapshots(st));
-    scenario_step_result(st, "every member with a lease has a snapshot");
+
+    uint64_t holders = 0;
+    PROC_SET_EACH (id, design_nodes(&st->cluster->topology)) {
+        holders |= scenario_step_status(st, id)->snapshot >= st->before ? proc_set_of(id) : 0;
+    }
+
+    char names[MEMBERS_NAMES_LEN];
+    scenario_step_result(st, "%s %s a snapshot",
+                         members_names(&st->cluster->topology, holders, names),
+                         plural_of(members_count(holders), "has", "have"));
     return OUTCOME_DONE;
 }
 
@@ -271,6 +283,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->step = step;
     st->until_us = scenario_step_now_us(st) + step->limit.us;
     st->why[0] = st->detail[0] = st->result[0] = '\0';
+    st->is_result_first = false;
     st->mark = SCENARIO_STEP_OK;
     st->counted = st->saw_leg = st->is_delivered = st->got_other_answer = false;
     st->subject = (struct proc_id){0};

@@ -139,6 +139,7 @@ struct scenario_step_state {
         [CLUSTER_STATUS_WHY_LEN];
     /* Its outcome in the answer of an exercise; "": the servers' events tell all of it. */
     char result[CLUSTER_STATUS_WHY_LEN];
+    bool is_result_first; /* it is the cause of what the servers do, such as "S1 is down" */
 };
 
 /* What sets a kind of step apart for its pace, besides its need and its effect. */

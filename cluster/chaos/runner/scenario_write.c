@@ -8,13 +8,14 @@
 #define ORDER_MS 3000
 #define IN_A_ROW 100               /* writes between two surveys of the cluster */
 #define CONFIG   "note.rehearsal=" /* a deletion, so that no run can leave a setting behind */
+#define FILLER   "1000"            /* not the default key, or `entries` would undo a step `write` */
 
 const char *scenario_write_number(const struct topology *t)
 {
     return t->phones_n > 0 ? topology_device_number(t, (struct device_id){t->phones_n}) : "1001";
 }
 
-/* Build a trial write, which changes nothing for calls. */
+/* Build a trial write, which changes nothing for calls, or for the keys of an exercise. */
 static void fill(struct msg *m, const struct topology *t, const struct scenario_forward *forward,
                  enum scenario_write write)
 {
@@ -26,7 +27,8 @@ static void fill(struct msg *m, const struct topology *t, const struct scenario_
     }
 
     m->op_command.verb = OP_VERB_FORWARD;
-    snprintf(m->op_command.number, sizeof m->op_command.number, "%s", scenario_write_number(t));
+    snprintf(m->op_command.number, sizeof m->op_command.number, "%s",
+             t->phones_n > 0 ? scenario_write_number(t) : FILLER);
     snprintf(m->op_command.to, sizeof m->op_command.to, "%s", forward->to);
 }
 

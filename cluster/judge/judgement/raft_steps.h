@@ -6,6 +6,7 @@
  * These are optional, as a run up to release 2.0.0 lacks most of them:
  *   step, node   its word, and the server that it was aimed at
  *   result       a sentence, if the runner itself knows the outcome
+ *   result_first it is the cause of what the servers did during the step
  *   wipes        it has emptied the disk of that server
  *   after        by node, the [incarnation, seq] of the last event that preceded the step at its
  *                very instant; several steps may begin at one instant

@@ -44,6 +44,7 @@ struct external_faults {
     size_t n, capacity;
     const struct topology *topology;
     int64_t cut_us;
+    bool trusts_ends;
     uint64_t busy; /* the recorders of a trimmed run: following a trim may hold up their loop */
 };
 
@@ -312,12 +313,17 @@ static bool is_cut_off(const struct external_faults *s, uint16_t proc)
     return w->cuts > sided || (sided > 0 && (w->missed_us == 0 || (w->missed_by & ~beyond) == 0));
 }
 
+void external_faults_trust_ends(struct external_faults *s)
+{
+    s->trusts_ends = true;
+}
+
 /* Whether a process failed and did not start again. */
 static bool has_failed(const struct external_faults *s, uint16_t proc, uint64_t away)
 {
     const struct watched *w = &s->of[proc];
     const bool went_away = (away >> proc & 1) != 0;
-    if (w->last == NULL) {
+    if (w->last == NULL || s->trusts_ends) {
         return false;
     }
 

@@ -14,6 +14,9 @@ struct external_faults;
 /* Begin to infer unlogged faults and their ends. Before `cut_us` (0: no trim) too few events are
  * left to infer from. */
 struct external_faults *external_faults_new(const struct topology *topology, int64_t cut_us);
+/* Every end of a process is logged, so a process that its peers still miss at the end has not
+ * failed. That holds in a simulation of Raft alone, which may end before a link is back. */
+void external_faults_trust_ends(struct external_faults *s);
 /* Take the next event in the order of time. */
 void external_faults_take(struct external_faults *scan, const struct event *e);
 /* Free the scan, and return what it found as new events (value: FAULT_PART_OUTSIDE), which the

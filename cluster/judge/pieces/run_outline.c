@@ -8,6 +8,7 @@
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
+#include "node/base/raft_only.h"
 #include "node/database/database.h"
 
 #define MARK_EVENTS 64 /* between two marks */
@@ -189,6 +190,10 @@ static enum err outline_events(struct outliner *v)
     TRY(v->sketches ? run_events_choose_edges(s->events, sketched) : choose_all(s));
 
     struct external_faults *outside = external_faults_new(s->blank.topology, s->blank.part.cut_us);
+    if (s->blank.exact && raft_only(s->blank.topology)) {
+        external_faults_trust_ends(outside);
+    }
+
     for (const struct event *e; (e = run_events_peek(s->events)) != NULL;) {
         row_times_take(v->row_times, e);
         if (e->at.us > LIFE_CLOCKS_BEFORE) {

@@ -14,7 +14,9 @@ def ballot_of(asked: Round, voter: str) -> Ballot:
 
 
 def votes_of(asked: Round) -> set[str]:
-    return {asked.candidate} | {voter for voter in asked.ballots if ballot_of(asked, voter).granted}
+    """A grant of a pre-vote does not name its round, so a candidate also counts a late one of the round before."""
+    late = asked.arrived & asked.voters if asked.is_pre_vote and asked.end not in (None, "down") else set()
+    return {asked.candidate} | late | {voter for voter in asked.ballots if ballot_of(asked, voter).granted}
 
 
 def reasons_of(asked: Round, voter: str) -> set[str]:
@@ -61,7 +63,7 @@ def judge_election(case: Case, item: Json, asked: Round) -> None:
 
     votes = votes_of(asked)
     case.same("election votes", item["votes"], case.in_order(votes))
-    case.same("election silent", item["silent"], case.in_order(asked.asked - {*asked.ballots}))
+    case.same("election silent", item["silent"], case.in_order(asked.asked - {*asked.ballots} - votes))
     case.same("election refused", [one["node"] for one in item["refused"]], case.in_order({*asked.ballots} - votes))
     for one in item["refused"]:
         reasons = reasons_of(asked, one["node"])

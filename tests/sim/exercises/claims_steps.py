@@ -298,10 +298,11 @@ def has_skipped_fault(case: Case, step: Step, name: str) -> object:
     return name == case.exercise.fields["faults"][0]["target"] and not case.find("fault", step)
 
 
-@result("snapshot", r"every member with a lease has a snapshot")
-def have_snapshots(case: Case, step: Step) -> object:
+@result("snapshot", rf"({NAME}(?:,{NAME})*) ha(?:s|ve) a snapshot")
+def have_snapshots(case: Case, step: Step, names: str) -> object:
     obeyed = [order for order in case.orders(step, "snapshot") if order.answer and order.answer["reason"] == "none"]
-    return all(case.states(order.node, step)[-1]["snapshot"] > 0 for order in obeyed)
+    holders = {name for name in case.record.servers if any(state["snapshot"] > 0 for state in case.states(name, step))}
+    return {order.node for order in obeyed} <= {*names.split(",")} <= holders
 
 
 @result("quorum no_quorum accepted refused healthy settled until", r"that is so")

@@ -199,6 +199,9 @@ def judge_steps(case: Case, rows: list[Json], untold: list[Untold]) -> None:
             continue
 
         case.demand("outcome", below, f"nothing under step {step.label}, `{step.text}`")
+        if items.results and step.fields["step"] in ("break", "cut", "heal") and not items.results[0].startswith("left out"):
+            case.same("row result", [below[0].text, *below[0].details], items.results)
+            below, items.results = below[1:], []
         for row in below:
             judge_row(case, row, items)
         case.demand("rows", items == Untold([], [], [], []), f"too little under step {step.label}", items)

@@ -43,6 +43,12 @@ static void add_row(json_t *rows, json_t *label, json_t *text)
     json_array_append_new(rows, json_pack("{s:o, s:o}", "label", label, "text", text));
 }
 
+/* The row has no label. Takes the reference. */
+static void insert_row(json_t *rows, size_t place, json_t *text)
+{
+    json_array_insert_new(rows, place, json_pack("{s:s, s:o}", "label", "", "text", text));
+}
+
 /* Takes the reference. A part without rows is left out. */
 static void add_part(json_t *parts, const char *title, json_t *rows)
 {
@@ -52,9 +58,8 @@ static void add_part(json_t *parts, const char *title, json_t *rows)
             json_array_remove(rows, ENDING_RAFT_ROWS_MAX / 2);
         }
 
-        json_t *gap = json_sprintf("(%zu more; --json has them)", n - ENDING_RAFT_ROWS_MAX);
-        json_array_insert_new(rows, ENDING_RAFT_ROWS_MAX / 2,
-                              json_pack("{s:s, s:o}", "label", "", "text", gap));
+        insert_row(rows, ENDING_RAFT_ROWS_MAX / 2,
+                   json_sprintf("(%zu more; --json has them)", n - ENDING_RAFT_ROWS_MAX));
     }
 
     if (n > 0) {
@@ -645,12 +650,15 @@ static void add_step(json_t *rows, const struct telling *whole_step)
     } else if (has_rows) {
         add_row(rows, json_text_of(json_text_at(step_or_null, "phase")), json_text_of(text));
     }
+
+    const char *result = json_text_at(step_or_null, "result");
+    const size_t first = json_array_size(rows);
     add_indented(rows, stretch.rows);
     json_decref(stretch.rows);
 
-    const char *result = json_text_at(step_or_null, "result");
     if (number > 0 && result[0] != '\0' && !repeats_refusal(whole_step, result)) {
-        add_row(rows, json_string(""), json_sprintf("  %s", result));
+        const bool is_first = json_is_true(json_object_get(step_or_null, "result_first"));
+        insert_row(rows, is_first ? first : json_array_size(rows), json_sprintf("  %s", result));
     } else if (number > 0 && !has_rows && json_object_get(step_or_null, "step") != NULL) {
         add_row(rows, json_string(""), json_string("  no effect shows before the next step"));
     }
