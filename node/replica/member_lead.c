@@ -64,6 +64,9 @@ void member_lead_propose(struct member *m, struct proc_id from, const struct msg
         p->queued_seq >= propose->seq) {
         return; /* a retry of a batch that is already in flight */
     }
+    if (p->queued_seq != 0 && propose->incarnation.v < p->queued_incarnation.v) {
+        return; /* a late batch of an earlier life must not make us forget the one in flight */
+    }
     if (p->waits.commands_n > 0) {
         return; /* must not overtake the waiting batch; the origin will retry */
     }

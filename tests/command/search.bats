@@ -198,3 +198,37 @@ refused() {
     [[ "$output" == *"they need not settle"* ]]
     [[ "$output" == *"S4 says no: my log ends in a later term"* ]]
 }
+
+@test "timed: a late write of a server's earlier life does not put a retry into the entry of its original" {
+    file 'servers: 4' 'raft: {voters: 3}' 'raft_latency: 2ms' 'when:' \
+        '  - {at: 20ms, step: break, target: S2, how: crash, wipe: true}' \
+        '  - {at: 25ms, step: time_out, target: S3}' \
+        '  - {at: 40ms, step: break, target: S4, how: crash, wipe: true}' \
+        '  - {at: 50ms, step: break, target: S3, how: crash}' \
+        '  - {at: 70ms, step: heal}' \
+        '  - {at: 80ms, step: time_out, target: S1}' \
+        '  - {at: 90ms, step: lead, target: S2}' \
+        '  - {at: 120ms, step: write, target: S2, number: 1001, value: 21}' \
+        '  - {at: 247ms, step: duplicate, sides: S4 / S1, of: writes, by: 156ms}' \
+        '  - {at: 256ms, step: write, target: S4, number: 1001, value: 22}' \
+        '  - {at: 290ms, step: break, target: S2, how: crash}' \
+        '  - {at: 300ms, step: break, target: S4, how: crash}' \
+        '  - {at: 310ms, step: heal}' \
+        '  - {at: 320ms, step: time_out, target: S3}' \
+        '  - {at: 330ms, step: lead, target: S1}' \
+        '  - {at: 340ms, step: write, target: S4, number: 1001, value: 23}' \
+        '  - {at: 350ms, step: lead, target: S2}'
+    run -0 play
+    [[ "$output" == *"is duplicated"*"write of 1001 = 23: committed"* ]]
+}
+
+@test "timed: the entry that confirms a read also confirms a copy of its request that comes in the next session" {
+    file 'servers: 3' 'raft: {reads: entry}' 'when:' \
+        '  - {at: 320ms, step: break, target: S2, how: crash}' \
+        '  - {at: 590ms, step: duplicate, sides: S1 / S3, of: reads, by: 81ms}' \
+        '  - {at: 620ms, step: read, target: S1, number: 1002}' \
+        '  - {at: 630ms, step: break, target: S1, how: crash}' \
+        '  - {at: 660ms, step: heal}'
+    run -0 play
+    [[ "$output" == *"is duplicated"* ]]
+}

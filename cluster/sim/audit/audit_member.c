@@ -284,7 +284,13 @@ static void note_read(const struct audit_node *n, struct audit_peer *p,
     const struct replica *r = &n->node->member.replica;
     p->read_seq = p->read_newest = request->seq;
     p->read_by_round = request->by_round;
-    p->read_after = replica_last(r);
+
+    /* A copy of a request may come in the next session. An entry after the original confirms it. */
+    if (request->seq != p->read_after_seq) {
+        p->read_after_seq = request->seq;
+        p->read_after = replica_last(r);
+    }
+
     p->read_commit = replica_committed(r);
     p->read_round = n->member.round;
     p->read_in_own_term = (uint64_t)n->last[EVENT_RAFT_SERVING].value2 == replica_term(r);

@@ -34,6 +34,7 @@ struct audit_peer {
     struct instant heard, dismissed;
     uint64_t read_newest;             /* the highest request of this session */
     uint64_t read_seq, read_after;    /* its open read, and the end of the log when that came */
+    uint64_t read_after_seq;          /* the request of `read_after`, in any session */
     uint64_t read_commit, read_round; /* the commit index and our last round then */
     bool read_by_round;
     bool read_in_own_term; /* an entry of this node's term was committed then */
