@@ -101,7 +101,7 @@ const struct options_spec command_impact_spec = {
              {"quick", 0, NULL, "one seed, and no pairs of servers", &quick, NULL},
              {"last", 0, NULL, "compute nothing: the page or the JSON of the last study", &last,
               NULL},
-             {"jobs", 'j', "N", "losses at a time (default: one for each core)", NULL, &jobs},
+             {"jobs", 'j', "N", "losses at a time " OPTIONS_JOBS_DEFAULT, NULL, &jobs},
              {"backend", 0, "local|netns|ssh|vagrant", "of --confirm (default: local)", NULL,
               &backend},
              BACKEND_PLACE_ROWS(impact.confirm.place)},

@@ -472,13 +472,14 @@ static int run_range(struct range *r, uint32_t jobs, const struct options *o)
                                               .result_size = sizeof(struct played),
                                               .run = run_seed,
                                               .done = seed_done,
+                                              .repeats = true,
                                               .stop = interrupted});
     clear_bar(r);
     if (!whole && tick_interrupted()) {
         return OUTCOME_INTERRUPTED;
     }
     if (!whole) {
-        return outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+        return pool_error();
     }
 
     double wall_s = (double)(tick_now_us() - began) / 1e6;
@@ -677,7 +678,7 @@ const struct options_spec command_sim_spec = {
          "with --raft: find the shortest exercise that reaches a named goal, or whose trace has "
          "these words; `list` prints the names",
          NULL, &words.find},
-        {"jobs", 'j', "N", "parallel runs; default: one for each core", NULL, &words.jobs},
+        {"jobs", 'j', "N", "seeds at a time " OPTIONS_JOBS_DEFAULT, NULL, &words.jobs},
         {"profile", 0, "NAME", "lab or srnd; default: drawn from the seed", NULL, &words.profile},
         {"sip", 0, NULL, "make some phones of each drawn cluster simulated SIP phones", &words.sip,
          NULL},

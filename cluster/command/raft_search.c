@@ -1,6 +1,7 @@
 #include "cluster/command/raft_search.h"
 
 #include "cluster/chaos/random/scenario_shrink.h"
+#include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/search/search.h"
 #include "cluster/chaos/search/trial_shrink.h"
@@ -31,8 +32,7 @@ static const char *line_of(const struct raft_search_ask *ask, const char *option
 
 int raft_search_cut_short(void)
 {
-    return tick_interrupted() ? OUTCOME_INTERRUPTED
-                              : outcome_error(OUTCOME_EXISTS, NULL, "no more processes");
+    return tick_interrupted() ? OUTCOME_INTERRUPTED : pool_error();
 }
 
 /* -- A range of seeds. -- */

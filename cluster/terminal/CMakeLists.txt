@@ -6,6 +6,7 @@ rehome_library(terminal
         options.c
         outcome.c
         output.c
+        processors.c
         question.c
         screen.c
         spreadsheet.c
@@ -19,5 +20,6 @@ rehome_library(terminal
 rehome_test(advice USES terminal)
 rehome_test(frame USES terminal)
 rehome_test(outcome USES terminal)
+rehome_test(processors USES terminal)
 rehome_test(spreadsheet USES terminal)
 rehome_test(wrap USES terminal)

@@ -2,10 +2,12 @@
 
 #include "cluster/terminal/advice.h"
 #include "cluster/terminal/outcome.h"
+#include "cluster/terminal/processors.h"
 #include "cluster/terminal/text.h"
 #include "cluster/terminal/wrap.h"
 #include "node/base/err.h"
 #include "node/base/memory.h"
+#include "node/base/minmax.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
 
@@ -13,10 +15,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define KEY_ROWS     1000 /* getopt's value for the first long option; above all short options */
 #define SHARED_MAX   7
+#define JOBS_MAX     256u
 #define WORDS_LEN    128
 #define TEXT_AT      26 /* column where the help of an option begins */
 #define LETTERS_SIZE (2 * (OPTIONS_ROWS_MAX + SHARED_MAX) + 2)
@@ -38,6 +40,13 @@ static void gather(const struct options_spec *spec, struct options *o, struct op
          &o->run},
         {"at", 0, "T", "at this moment of it: 12.5s, fault+0.3s, end, or a time (default: end)",
          NULL, &o->at}};
+    const struct option_row from = {"from",
+                                    0,
+                                    "DIR...",
+                                    "take the seeds that this folder of --report holds, or the "
+                                    "folders in it; play only the others",
+                                    NULL,
+                                    o->from};
     const struct {
         uint32_t lack;
         struct option_row row;
@@ -55,8 +64,10 @@ static void gather(const struct options_spec *spec, struct options *o, struct op
     for (const struct option_row *r = spec->rows; r->name != NULL; r++) {
         if (r->help != NULL) {
             ret->rows[ret->n++] = *r;
+        } else if (strcmp(r->name, from.name) == 0) {
+            ret->rows[ret->n++] = from;
         } else {
-            /* The placeholder OPTIONS_RUN, the only row without a help text. */
+            /* The placeholder OPTIONS_RUN. Only placeholders lack a help text. */
             ret->rows[ret->n++] = run[0];
             ret->rows[ret->n++] = run[1];
         }
@@ -176,16 +187,15 @@ bool options_is_list(const struct option_row *row)
            strchr(row->argument, ',') == NULL;
 }
 
-static void keep_in_list(const struct option_row *r, const char *text)
+static void keep_in_list(const struct option_row *r, const char *text, uint32_t most)
 {
-    for (uint32_t i = 0; i < OPTIONS_LIST_MAX; i++) {
+    for (uint32_t i = 0; i < most; i++) {
         if (r->text[i] == NULL) {
             r->text[i] = text;
             return;
         }
     }
-    exit(outcome_error(OUTCOME_USAGE, NULL, "--%s can be given %d times at most", r->name,
-                       OPTIONS_LIST_MAX));
+    exit(outcome_error(OUTCOME_USAGE, NULL, "--%s can be given %u times at most", r->name, most));
 }
 
 /* Store an option's value. A repeated list option (",...") accumulates; otherwise the last value
@@ -251,7 +261,7 @@ void options_parse(const struct options_spec *spec, int argc, char **argv, struc
             *r->flag = true;
         }
         if (r->text != NULL && options_is_list(r)) {
-            keep_in_list(r, optarg);
+            keep_in_list(r, optarg, r->text == ret->from ? OPTIONS_FROM_MAX : OPTIONS_LIST_MAX);
         } else if (r->text != NULL) {
             keep_text(r, optarg);
         }
@@ -367,9 +377,7 @@ uint32_t options_duration_ms(const char *what, const char *text)
 uint32_t options_jobs(const char *text)
 {
     if (text != NULL) {
-        return options_number("--jobs", text, 1, 256);
+        return options_number("--jobs", text, 1, JOBS_MAX);
     }
-
-    long cores = sysconf(_SC_NPROCESSORS_ONLN);
-    return cores > 0 ? (uint32_t)cores : 1;
+    return min(processors_allowed(), JOBS_MAX);
 }

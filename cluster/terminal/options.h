@@ -13,6 +13,7 @@
 #define OPTIONS_ROWS_MAX 24
 #define OPTIONS_ARGS_MAX 16
 #define OPTIONS_LIST_MAX 8
+#define OPTIONS_FROM_MAX 256
 
 struct option_row {
     const char *name;
@@ -23,8 +24,12 @@ struct option_row {
     const char **text;
 };
 
+#define OPTIONS_JOBS_DEFAULT "(default: one for each processor that it may use)"
+
 /* A placeholder row that adds --run and --at, for a command that can inspect a recorded run. */
 #define OPTIONS_RUN {.name = "run"}
+/* The same for --from, for a command that plays a range of seeds. */
+#define OPTIONS_FROM {.name = "from"}
 
 /* The parsed command line: the shared options and the arguments. */
 struct options {
@@ -32,6 +37,7 @@ struct options {
     bool json, no_wait, quiet;
     uint32_t args_n;
     const char *args[OPTIONS_ARGS_MAX + 1]; /* NULL after the last */
+    const char *from[OPTIONS_FROM_MAX + 1]; /* likewise */
 };
 
 struct cluster;
@@ -71,7 +77,7 @@ bool options_is_list(const struct option_row *row);
 uint32_t options_choice(const char *kind, const char *text_or_null, const char *words);
 /* Text as a number; complains and exits with 64 if it is not one. `what` names the option. */
 uint32_t options_number(const char *what, const char *text, uint32_t min, uint32_t max);
-/* Parse the value of --jobs; NULL: the number of cores. */
+/* Parse the value of --jobs; NULL: the number of processors that we may use. */
 uint32_t options_jobs(const char *text_or_null);
 /* Parse a rate such as "8" or "0.5" into thousandths; exits with 64 if it is invalid. */
 uint32_t options_rate(const char *what, const char *text);

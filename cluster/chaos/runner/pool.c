@@ -1,6 +1,7 @@
 #include "cluster/chaos/runner/pool.h"
 
 #include "cluster/terminal/memory_text.h"
+#include "cluster/terminal/outcome.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/err.h"
 #include "node/base/minmax.h"
@@ -16,8 +17,11 @@
 #include <time.h>
 #include <unistd.h>
 
-#define JOBS_MAX 256
-#define POLL_MS  200
+#define ERROR_PREFIX "rehome: "
+#define FEWER_JOBS   "try again with fewer --jobs, or with higher limits"
+#define JOBS_MAX     256
+#define POLL_MS      200
+#define KILLS_MAX    3 /* of the children of one piece */
 
 struct job {
     pid_t pid; /* 0: none */
@@ -28,7 +32,23 @@ struct job {
     int64_t until_us;
     bool killed;  /* for taking too long; not yet reaped */
     bool goes_on; /* with its piece, after a crash */
+    bool repeats; /* its piece, after a kill from outside */
+    uint32_t kills;
 };
+
+/* Why the machine has ended the work; OUTCOME_DONE: it has not. */
+static struct {
+    enum outcome code;
+    const char *next;
+    char text[POOL_MESSAGE_LEN];
+} obstacle;
+
+static void give_up(enum outcome code, const char *next, const char *text)
+{
+    obstacle.code = code;
+    obstacle.next = next;
+    snprintf(obstacle.text, sizeof obstacle.text, "%s", text);
+}
 
 [[noreturn]] static void run_child(const struct pool_work *w, const struct job *j, int out)
 {
@@ -77,8 +97,13 @@ static bool begin(const struct pool_work *w, struct job *j, uint64_t piece)
     return true;
 }
 
+static bool begins_with(const char *text, const char *start)
+{
+    return strncmp(text, start, strlen(start)) == 0;
+}
+
 /* The first line of an assertion or a sanitizer error near the end of the file; else the last
- * line. */
+ * line that is no advice. */
 static void last_line(int fd, char ret[POOL_MESSAGE_LEN])
 {
     char text[8192];
@@ -94,7 +119,9 @@ static void last_line(int fd, char ret[POOL_MESSAGE_LEN])
     char *rest = text;
     for (char *line = strtok_r(rest, "\n", &rest); line != NULL;
          line = strtok_r(rest, "\n", &rest)) {
-        snprintf(ret, POOL_MESSAGE_LEN, "%s", line);
+        if (!begins_with(line, "  next:")) {
+            snprintf(ret, POOL_MESSAGE_LEN, "%s", line);
+        }
         if (strstr(line, "assertion failed") != NULL || strstr(line, "ERROR: ") != NULL) {
             return;
         }
@@ -104,6 +131,31 @@ static void last_line(int fd, char ret[POOL_MESSAGE_LEN])
 static bool must_stop(const struct pool_work *w)
 {
     return w->stop != NULL && w->stop(w->context);
+}
+
+/* Whether a child ended by a signal that neither a bug nor our own limit sends. */
+static bool is_killed(const struct job *j, int status)
+{
+    const int number = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
+    return !j->killed && (number == SIGKILL || number == SIGTERM || number == SIGINT ||
+                          number == SIGHUP || number == SIGXCPU || number == SIGXFSZ);
+}
+
+static void on_killed(const struct pool_work *w, struct job *j, int number)
+{
+    j->repeats = w->repeats && ++j->kills < KILLS_MAX;
+    outcome_progress("a worker was killed from outside (%s)%s", strsignal(number),
+                     j->repeats ? "; its work is repeated" : "");
+    if (!j->repeats) {
+        give_up(OUTCOME_TIMEOUT, FEWER_JOBS,
+                "its workers are killed from outside, perhaps for lack of memory");
+    }
+}
+
+static bool cannot_write(int status)
+{
+    return WIFEXITED(status) &&
+           (WEXITSTATUS(status) == OUTCOME_IO || WEXITSTATUS(status) == OUTCOME_EXISTS);
 }
 
 static void reap(const struct pool_work *w, struct job *j)
@@ -132,10 +184,21 @@ static void reap(const struct pool_work *w, struct job *j)
     j->pid = 0;
 
     /* A child that was ended by the stop, or by the ^C behind it, has not crashed. */
-    j->goes_on = !complete && w->crashed != NULL && !must_stop(w);
-    if (j->goes_on) {
+    if (!complete && (must_stop(w) || obstacle.code != OUTCOME_DONE)) {
+        return;
+    }
+
+    if (is_killed(j, status)) {
+        on_killed(w, j, WTERMSIG(status));
+    } else if (cannot_write(status)) {
+        give_up((enum outcome)WEXITSTATUS(status), "make that place writable, or make room there",
+                message);
+    } else if (!complete && begins_with(message, ERROR_PREFIX "out of memory")) {
+        give_up(OUTCOME_TIMEOUT, FEWER_JOBS, message);
+    } else if (!complete && w->crashed != NULL) {
+        j->goes_on = true;
         w->crashed(w->context, j->piece, j->result, message);
-    } else if (complete || !must_stop(w)) {
+    } else {
         w->done(w->context, j->piece, complete ? j->result : NULL, message);
     }
 }
@@ -186,9 +249,26 @@ static uint32_t busy(const struct job *jobs, uint32_t n)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < n; i++) {
-        count += jobs[i].pid > 0 || jobs[i].goes_on;
+        count += jobs[i].pid > 0 || jobs[i].goes_on || jobs[i].repeats;
     }
     return count;
+}
+
+/* Give an idle job its own piece again, or else the next one, if any is left. */
+static void employ(const struct pool_work *w, struct job *j, uint64_t *next)
+{
+    uint64_t piece = j->piece;
+    if (!j->goes_on && !j->repeats) {
+        if (*next == w->n) {
+            return;
+        }
+        piece = (*next)++;
+        j->kills = 0;
+    }
+
+    if (!begin(w, j, piece)) {
+        give_up(OUTCOME_EXISTS, FEWER_JOBS, "no more processes can be started");
+    }
 }
 
 bool pool_run(const struct pool_work *w)
@@ -198,6 +278,7 @@ bool pool_run(const struct pool_work *w)
     struct job jobs[JOBS_MAX] = {0};
     bool going = true;
     uint64_t next = 0;
+    obstacle.code = OUTCOME_DONE;
 
     for (uint32_t i = 0; i < n; i++) {
         jobs[i].result =
@@ -207,14 +288,14 @@ bool pool_run(const struct pool_work *w)
 
     while (busy(jobs, n) > 0 || (going && next < w->n)) {
         for (struct job *j = jobs; j < jobs + n; j++) {
-            if (j->pid == 0 && going && (j->goes_on || next < w->n)) {
-                going = begin(w, j, j->goes_on ? j->piece : next++);
+            if (j->pid == 0 && going && obstacle.code == OUTCOME_DONE) {
+                employ(w, j, &next);
             }
-            j->goes_on = false;
+            j->goes_on = j->repeats = false;
         }
 
         wait_for_some(w, jobs, n);
-        if (going && must_stop(w)) {
+        if (going && (must_stop(w) || obstacle.code != OUTCOME_DONE)) {
             going = false;
             for (uint32_t i = 0; i < n; i++) {
                 if (jobs[i].pid > 0) {
@@ -228,4 +309,11 @@ bool pool_run(const struct pool_work *w)
         (void)munmap(jobs[i].result, w->result_size);
     }
     return going;
+}
+
+int pool_error(void)
+{
+    const size_t skipped = begins_with(obstacle.text, ERROR_PREFIX) ? strlen(ERROR_PREFIX) : 0;
+    return outcome_error(obstacle.code, obstacle.next, "the command could not finish: %s",
+                         obstacle.text + skipped);
 }

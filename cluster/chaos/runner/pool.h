@@ -1,5 +1,8 @@
 /* pool: work in child processes, some at a time: each piece of work runs in a process of its own,
- * so that a crash affects no other piece. */
+ * so that a crash affects no other piece.
+ *
+ * A child that is killed from outside, as when a batch job runs out of memory, has not crashed and
+ * says nothing about its piece. Neither does one that gets no memory, or cannot write its files. */
 #ifndef CLUSTER_CHAOS_RUNNER_POOL_H
 #define CLUSTER_CHAOS_RUNNER_POOL_H
 
@@ -27,9 +30,14 @@ struct pool_work {
     /* Polled to ask whether to stop; `done` is then not called for unfinished pieces. May be
      * NULL. */
     bool (*stop)(void *context);
+    /* Whether `run` may begin a piece anew, with an empty result, after its child was killed from
+     * outside. Otherwise such a kill ends the work. */
+    bool repeats;
 };
 
-/* Run all pieces. Returns false if `stop` ended the work, or a child could not be started. */
+/* Run all pieces. Returns false if `stop` ended the work, or the machine did. */
 bool pool_run(const struct pool_work *work);
+/* Print how the machine has ended the last pool_run, and return the exit code for that. */
+int pool_error(void);
 
 #endif

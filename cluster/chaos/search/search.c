@@ -154,6 +154,7 @@ bool search_run(struct search *s)
                                                     .run = run_batch,
                                                     .crashed = on_crash,
                                                     .done = on_done,
+                                                    .repeats = true,
                                                     .stop = interrupted});
     if (s->failures_n > 0) {
         qsort(s->failures, s->failures_n, sizeof *s->failures, by_seed);

@@ -100,9 +100,9 @@ static void play_copies(struct round *r, struct pool_work pool)
     pool.jobs = r->work->jobs;
     pool.limit_s = RUN_LIMIT_S;
     pool.stop = stop;
+    pool.repeats = true;
     if (!stop(r) && !pool_run(&pool) && !stop(r)) {
-        r->code =
-            outcome_error(OUTCOME_IO, "try again with --jobs 1", "cannot start one more process");
+        r->code = pool_error();
     }
 }
 

@@ -1,7 +1,9 @@
 #include "cluster/chaos/runner/pool.h"
 
+#include "cluster/terminal/outcome.h"
 #include "tests/unit/unit.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -131,4 +133,63 @@ TEST(test_pool__a_piece_can_go_on_after_a_crash)
     for (size_t i = 0; i < 3; i++) {
         assert_string_equal(messages[i], "at 1; at 3; at 5; 6");
     }
+}
+
+/* The piece is killed in its first tries, each time after it has changed its result. */
+struct victim {
+    int tries[2]; /* a pipe with one byte for each kill */
+    uint32_t results, result;
+};
+
+static void die_or_count(void *context, uint64_t, void *result)
+{
+    const struct victim *v = context;
+    char byte = 0;
+    ++*(uint32_t *)result;
+    if (read(v->tries[0], &byte, 1) == 1) {
+        (void)raise(SIGKILL);
+    }
+}
+
+static void take_count(void *context, uint64_t, const void *result, const char *)
+{
+    struct victim *v = context;
+    assert_non_null(result);
+    v->results++;
+    v->result = *(const uint32_t *)result;
+}
+
+static bool run_victim(struct victim *v, size_t kills, bool repeats)
+{
+    assert_int_equal(pipe(v->tries), 0);
+    assert_int_equal(write(v->tries[1], "xxxxxxxx", kills), kills);
+    close(v->tries[1]);
+
+    const bool whole = pool_run(&(struct pool_work){.context = v,
+                                                    .n = 1,
+                                                    .jobs = 1,
+                                                    .limit_s = 60,
+                                                    .result_size = sizeof(uint32_t),
+                                                    .run = die_or_count,
+                                                    .done = take_count,
+                                                    .repeats = repeats});
+    close(v->tries[0]);
+    return whole;
+}
+
+TEST(test_pool__a_piece_that_is_killed_from_outside_begins_anew)
+{
+    struct victim v = {0};
+    assert_true(run_victim(&v, 2, true));
+    assert_int_equal(v.results, 1);
+    assert_int_equal(v.result, 1);
+}
+
+TEST(test_pool__a_piece_that_is_killed_too_often_or_cannot_be_repeated_ends_the_work_unjudged)
+{
+    struct victim v = {0};
+    assert_false(run_victim(&v, 8, true));
+    assert_int_equal(pool_error(), OUTCOME_TIMEOUT);
+    assert_false(run_victim(&v, 1, false));
+    assert_int_equal(v.results, 0);
 }
