@@ -6,6 +6,7 @@ rehome_library(runner
         fault_moment.c
         link_delay.c
         nemesis.c
+        parts.c
         policies.c
         pool.c
         scenario_advice.c

@@ -88,7 +88,7 @@ static char *page_of(const struct impact *i)
 
 static json_t *build_json(void)
 {
-    return json_sprintf("%016" PRIx64, build_id_sum());
+    return json_string(build_id_text());
 }
 
 /* A hash of the timers that a file can set. */

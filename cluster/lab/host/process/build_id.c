@@ -3,6 +3,7 @@
 #include "cluster/lab/host/process/proc.h"
 #include "node/base/checksum.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 static uint64_t add_file(uint64_t sum, const char *path)
@@ -35,4 +36,13 @@ uint64_t build_id_sum(void)
         }
     }
     return sum;
+}
+
+const char *build_id_text(void)
+{
+    static char text[sizeof "0123456789abcdef"];
+    if (text[0] == '\0') {
+        snprintf(text, sizeof text, "%016" PRIx64, build_id_sum());
+    }
+    return text;
 }

@@ -6,5 +6,7 @@
 
 /* A checksum of this command, and of the daemons that it would start on this machine. */
 uint64_t build_id_sum(void);
+/* The same as 16 hexadecimal digits, which JSON has as `build`. It is computed only once. */
+const char *build_id_text(void);
 
 #endif
