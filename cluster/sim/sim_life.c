@@ -91,9 +91,6 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
     if (c->abstains) {
         replica_rejoin_begin(replica, WIPED_WHY_EMPTY);
     }
-    if (c->raft.batch > 0) {
-        raft_set_max_inflight_entries(&replica->raft, c->raft.batch);
-    }
     sim_bug_plant_init(&l->plant, c->raft.bug, &l->node->member);
 }
 

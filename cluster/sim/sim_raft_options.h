@@ -12,7 +12,6 @@ struct sim_raft_options {
     bool trace_logs;         /* entries, indexes and votes, as real nodes do (replica_watch) */
     bool trace_messages;     /* also every message and election timer */
     struct duration latency; /* added to every message, so that it can be seen in flight */
-    uint32_t batch;          /* unconfirmed entries that a leader sends; 0: libraft's default */
     enum sim_bug bug;        /* the rule that is off */
     const bool *timers_held; /* borrowed; may be NULL (replica_timers_held) */
     uint64_t timer_seed;     /* varies the election timeouts, and nothing else */

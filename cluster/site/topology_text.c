@@ -354,7 +354,8 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
                        own->raft_heartbeat.us != usual->raft_heartbeat.us;
     const bool compacts = r->snapshot_every != 0 || r->snapshot_keeps != 0;
     const bool by_entry = r->reads == TOPOLOGY_READS_ENTRY;
-    if (!timed && !compacts && !by_entry && !r->no_pre_vote && !r->no_fast_failover &&
+    const bool limited = r->commands_per_entry != 0 || r->entries_in_flight != 0;
+    if (!timed && !compacts && !limited && !by_entry && !r->no_pre_vote && !r->no_fast_failover &&
         r->voters == 0) {
         return;
     }
@@ -380,6 +381,10 @@ static void write_raft(FILE *f, const struct topology *t, const struct topology_
     if (compacts) {
         fprintf(f, "  snapshot_every: %u\n  snapshot_keeps: %u\n", r->snapshot_every,
                 r->snapshot_keeps);
+    }
+    if (limited) {
+        fprintf(f, "  commands_per_entry: %u\n  entries_in_flight: %u\n", r->commands_per_entry,
+                r->entries_in_flight);
     }
 }
 

@@ -187,8 +187,9 @@ struct topology_networks {
 };
 
 /* Raft's settings apart from its timers; 0: the default. */
-#define TOPOLOGY_SNAPSHOT_EVERY 1024
-#define TOPOLOGY_SNAPSHOT_KEEPS 64
+#define TOPOLOGY_SNAPSHOT_EVERY    1024
+#define TOPOLOGY_SNAPSHOT_KEEPS    64
+#define TOPOLOGY_ENTRIES_IN_FLIGHT 32
 /* How the leader confirms a linearizable read (node/replica/member_confirm.h). */
 enum topology_reads { TOPOLOGY_READS_ENTRY, TOPOLOGY_READS_INDEX };
 
@@ -196,9 +197,16 @@ struct topology_raft {
     uint32_t voters; /* see members_limit */
     bool no_pre_vote, no_fast_failover;
     enum topology_reads reads;
-    uint32_t snapshot_every; /* entries */
-    uint32_t snapshot_keeps; /* entries kept before a snapshot, for a lagging follower */
+    uint32_t snapshot_every;     /* entries */
+    uint32_t snapshot_keeps;     /* entries kept before a snapshot, for a lagging follower */
+    uint32_t commands_per_entry; /* 0: no limit */
+    uint32_t entries_in_flight;  /* 0: TOPOLOGY_ENTRIES_IN_FLIGHT */
 };
+
+static inline uint32_t topology_entries_in_flight(const struct topology_raft *raft)
+{
+    return raft->entries_in_flight != 0 ? raft->entries_in_flight : TOPOLOGY_ENTRIES_IN_FLIGHT;
+}
 
 /* A range of agent ids. */
 struct topology_drive {

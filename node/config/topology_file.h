@@ -35,6 +35,7 @@ struct topology_change {
     uint64_t seed; /* of the traffic */
     bool seed_set;
     uint32_t snapshot_every; /* also resets snapshot_keeps to its default */
+    uint32_t entries_in_flight;
     const uint32_t *fickle_percent;
     const enum partition *partition;
     bool witness; /* a site of two servers under `islands` gets a third voter, without devices */

@@ -33,6 +33,8 @@ void topology_raft_apply(const struct raw_raft *raw, struct topology *t)
         .reads = raw->reads != NULL ? *raw->reads : TOPOLOGY_READS_INDEX,
         .snapshot_every = raw->snapshot_every,
         .snapshot_keeps = raw->snapshot_keeps,
+        .commands_per_entry = raw->commands_per_entry != NULL ? *raw->commands_per_entry : 0,
+        .entries_in_flight = raw->entries_in_flight != NULL ? *raw->entries_in_flight : 0,
     };
     apply_timers(raw, &t->timers);
 }

@@ -221,6 +221,10 @@ const cyaml_schema_field_t topology_raw_raft_fields[] = {
     CYAML_FIELD_UINT_PTR("voters", CYAML_FLAG_POINTER | MAYBE, struct raw_raft, voters),
     UINT("snapshot_every", raw_raft, snapshot_every, MAYBE),
     UINT("snapshot_keeps", raw_raft, snapshot_keeps, MAYBE),
+    CYAML_FIELD_UINT_PTR("commands_per_entry", CYAML_FLAG_POINTER | MAYBE, struct raw_raft,
+                         commands_per_entry),
+    CYAML_FIELD_UINT_PTR("entries_in_flight", CYAML_FLAG_POINTER | MAYBE, struct raw_raft,
+                         entries_in_flight),
     CYAML_FIELD_ENUM_PTR("reads", CYAML_FLAG_POINTER | CYAML_FLAG_STRICT | MAYBE, struct raw_raft,
                          reads, topology_raw_reads, COUNT(topology_raw_reads)),
     CYAML_FIELD_END};

@@ -171,6 +171,8 @@ struct raw_raft {
     bool *pre_vote, *fast_failover;                       /* NULL means true */
     uint32_t *voters;
     uint32_t snapshot_every, snapshot_keeps;
+    /* NULL is not written, so a node of an earlier release can read the effective file. */
+    uint32_t *commands_per_entry, *entries_in_flight;
     enum topology_reads *reads;
 };
 

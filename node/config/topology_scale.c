@@ -218,6 +218,23 @@ static enum raw_profile profile_named(const char *name)
     return strcmp(name, "slow") == 0 ? RAW_SLOW : RAW_LAB;
 }
 
+static void change_raft(struct raw_topology *raw, const struct topology_change *change)
+{
+    if (raw->raft == NULL && (change->snapshot_every != 0 || change->entries_in_flight != 0)) {
+        raw->raft = memory_new(1, sizeof *raw->raft);
+    }
+
+    if (change->snapshot_every != 0) {
+        raw->raft->snapshot_every = change->snapshot_every;
+        raw->raft->snapshot_keeps = 0;
+    }
+    if (change->entries_in_flight != 0) {
+        free(raw->raft->entries_in_flight);
+        raw->raft->entries_in_flight = memory_new(1, sizeof *raw->raft->entries_in_flight);
+        *raw->raft->entries_in_flight = change->entries_in_flight;
+    }
+}
+
 enum err topology_scale_apply(struct raw_topology *raw, const struct topology_change *change,
                               FILE *complaints)
 {
@@ -229,13 +246,7 @@ enum err topology_scale_apply(struct raw_topology *raw, const struct topology_ch
         raw->policies.partition = memory_new(1, sizeof *raw->policies.partition);
         *raw->policies.partition = *change->partition;
     }
-    if (change->snapshot_every != 0) {
-        if (raw->raft == NULL) {
-            raw->raft = memory_new(1, sizeof *raw->raft);
-        }
-        raw->raft->snapshot_every = change->snapshot_every;
-        raw->raft->snapshot_keeps = 0;
-    }
+    change_raft(raw, change);
     if (change->fickle_percent != NULL) {
         free(raw->traffic.fickle_percent);
         raw->traffic.fickle_percent = memory_new(1, sizeof *raw->traffic.fickle_percent);

@@ -205,6 +205,10 @@
     X("raft", "snapshot_keeps",                                                                   \
       "entries before a snapshot that stay in the log (default: 64, or `snapshot_every` if that " \
       "is less)")                                                                                 \
+    X("raft", "commands_per_entry",                                                               \
+      "how many commands one entry may hold; 1 turns batching off (default: no limit)")           \
+    X("raft", "entries_in_flight",                                                                \
+      "how many entries a follower may leave unconfirmed; 1 turns pipelining off (default: 32)")  \
     X("", "cti_server",                                                                           \
       "the GED-188 server for CTI clients at every PG side. `cti_server: {}` turns it on")        \
     X("cti_server", "password", "the clients' password, which is optional only on the loopback")  \

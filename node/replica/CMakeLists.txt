@@ -32,6 +32,7 @@ rehome_test(member_confirm USES runtime_raft runtime raft_cluster TIMEOUT 60)
 rehome_test(replica_log USES runtime_raft runtime raft_cluster TIMEOUT 60)
 
 # These run a cluster in virtual time.
+rehome_test(member_queue USES sim replica)
 rehome_test(replica_seam USES sim replica sim_cluster)
 rehome_test(replica_members USES sim replica sim_cluster)
 rehome_test(replica_election USES sim replica sim_cluster)

@@ -99,8 +99,7 @@ enum err member_init(struct member *m, const struct member_config *config)
     m->patience = m->give_up;
     m->abandoned_seq = 0;
     m->slow = false;
-    m->head = m->answered = m->left = m->sent = m->tail = m->seq = 0;
-    m->sent_to = (struct proc_id){0};
+    member_queue_init(m);
     m->changes_first = m->changes_n = 0;
     m->changes_lost = m->leased = m->serving = m->confirm_busy = m->read_asked = false;
     m->lease_until = m->stamp = m->renew_at = m->retry_at = m->read_retry_at = (struct instant){0};

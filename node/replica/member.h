@@ -28,7 +28,7 @@ struct member_hooks {
     /* The result of a command. With reason NONE it was applied, and `epoch` is the device's epoch.
      * A refusal by the registry is final. NO_QUORUM: the command was never sent and has no effect.
      * ROLLED_BACK: it was sent but timed out, so its effect is unknown; read the registry, or
-     * propose again. */
+     * propose again. FULL with index 0: a write has waited too long behind others, unsent. */
     void (*result)(void *context, struct instant now, uint64_t tag,
                    const struct msg_command_result *result, uint64_t index);
     /* The registry changed, on this node, in the order of the log. */
@@ -128,7 +128,13 @@ struct member {
     uint64_t left;          /* commands before this position were sent at least once */
     struct proc_id sent_to; /* none: must be sent (again) */
     struct instant retry_at;
-    struct msg batch; /* the batch that is being sent */
+    struct msg batch;                /* the batch that is being sent */
+    uint32_t batch_max, batches_max; /* commands in a full batch, and batches in flight */
+
+    /* Backlog: clients' writes that wait for a place in the queue, with positions like its own. */
+    uint32_t writes_n; /* in the queue */
+    uint64_t backlog_head, backlog_tail;
+    struct member_item backlog[MEMBER_QUEUE_MAX];
 
     /* Changes, a ring. */
     struct registry_change changes[MEMBER_CHANGES_MAX];
@@ -189,7 +195,8 @@ void member_tick(struct member *m, struct instant now);
 void member_poll(struct member *m, struct instant now);
 
 /* Submit a command to the registry; the `result` hook is called exactly once, with this tag.
- * Errors   ERR_FULL     MEMBER_QUEUE_MAX commands wait; nothing has changed
+ * Under overload, other commands overtake the writes of clients (FORWARD and CONFIG).
+ * Errors   ERR_FULL     MEMBER_QUEUE_MAX commands or writes wait; nothing has changed
  *          ERR_INVALID  a text in it is not clean (codec_text_is_clean) */
 MUST_CHECK enum err member_propose(struct member *m, struct instant now,
                                    const struct msg_command *command, uint64_t tag);

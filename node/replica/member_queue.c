@@ -17,17 +17,101 @@ static bool in_flight(const struct member *m)
     return m->answered < m->sent;
 }
 
+/* With raft.commands_per_entry, a node sends batches for twice the entries in flight, and one more.
+ * That keeps the leader busy while a follower's batches and their answers travel. */
+void member_queue_init(struct member *m)
+{
+    m->head = m->answered = m->left = m->sent = m->tail = m->seq = 0;
+    m->backlog_head = m->backlog_tail = m->writes_n = 0;
+    m->sent_to = (struct proc_id){0};
+
+    const struct topology_raft *raft = &m->config.topology->raft;
+    const uint64_t per_entry = raft->commands_per_entry != 0
+                                   ? min(raft->commands_per_entry, (uint32_t)MEMBER_FLIGHT_MAX)
+                                   : MEMBER_FLIGHT_MAX;
+    const uint64_t ahead = per_entry * (2 * (uint64_t)topology_entries_in_flight(raft) + 1);
+    m->batch_max = (uint32_t)min(per_entry, (uint64_t)MAX_command);
+    m->batches_max = (uint32_t)min(ahead, (uint64_t)MEMBER_FLIGHT_MAX) / m->batch_max;
+}
+
+/* -- Admitting. --
+ *
+ * Clients may write faster than the log commits. The queue takes only as many of their writes as
+ * fill the batches in flight and the next one, and the others wait in the backlog. At 50 commits a
+ * second, a registration or a NODE_DOWN thus waits behind a few writes, and not for minutes behind
+ * 10,000. And a write is sent with all its time left, so overload commits none that is given up. */
+
+static bool is_write(const struct msg_command *command)
+{
+    return command->kind == COMMAND_FORWARD || command->kind == COMMAND_CONFIG;
+}
+
+static bool is_full(const struct member *m)
+{
+    return m->tail - m->head == MEMBER_QUEUE_MAX;
+}
+
+static bool takes_write(const struct member *m)
+{
+    return m->writes_n < (m->batches_max + 1) * m->batch_max;
+}
+
+static struct member_item *backlog_at(struct member *m, uint64_t position)
+{
+    return &m->backlog[position % MEMBER_QUEUE_MAX];
+}
+
+static void enqueue(struct member *m, struct instant now, const struct member_item *item)
+{
+    m->writes_n += is_write(&item->command);
+    *item_at(m, m->tail) = *item;
+    item_at(m, m->tail++)->since = now;
+}
+
 enum err member_queue_add(struct member *m, struct instant now, const struct msg_command *command,
                           uint64_t tag, bool internal)
 {
-    if (m->tail - m->head == MEMBER_QUEUE_MAX) {
-        return ERR_FULL;
+    const struct member_item item = {
+        .command = *command, .tag = tag, .since = now, .internal = internal};
+    const uint64_t backlog_n = m->backlog_tail - m->backlog_head;
+    if (is_write(command) && (backlog_n > 0 || !takes_write(m))) {
+        if (m->writes_n + backlog_n >= MEMBER_QUEUE_MAX) {
+            return ERR_FULL;
+        }
+        *backlog_at(m, m->backlog_tail++) = item;
+        return ERR_OK;
     }
 
-    *item_at(m, m->tail++) =
-        (struct member_item){.command = *command, .tag = tag, .since = now, .internal = internal};
+    if (is_full(m)) {
+        return ERR_FULL;
+    }
+    enqueue(m, now, &item);
     return ERR_OK;
 }
+
+static void admit_writes(struct member *m, struct instant now)
+{
+    while (m->backlog_head < m->backlog_tail && takes_write(m) && !is_full(m)) {
+        enqueue(m, now, backlog_at(m, m->backlog_head++));
+    }
+
+    if (m->backlog_head == m->backlog_tail) {
+        m->backlog_head = m->backlog_tail = 0;
+    }
+}
+
+static void refuse_old_writes(struct member *m, struct instant now)
+{
+    const struct msg_command_result refusal = {
+        .reason = member_has_lease(m, now) ? REASON_FULL : REASON_NO_QUORUM};
+    while (m->backlog_head < m->backlog_tail &&
+           instant_since(now, backlog_at(m, m->backlog_head)->since).us > m->give_up.us) {
+        const uint64_t tag = backlog_at(m, m->backlog_head++)->tag;
+        m->config.hooks.result(m->config.hooks.context, now, tag, &refusal, 0);
+    }
+}
+
+/* -- Answers. -- */
 
 /* Finish the oldest batch. Without an `answer`, its commands get ROLLED_BACK (outcome unknown) if
  * they were ever sent, and NO_QUORUM otherwise. */
@@ -49,7 +133,7 @@ static void end_batch(struct member *m, const struct msg_proposed *answer)
 
     if (in_flight(m)) {
         m->seq++;
-        m->oldest_n = MAX_command;
+        m->oldest_n = m->batch_max;
     } else {
         m->sent_to = (struct proc_id){0};
     }
@@ -127,6 +211,7 @@ void member_queue_deliver(struct member *m, struct instant now)
         }
 
         m->head++;
+        m->writes_n -= is_write(&item.command);
         if (item.internal) {
             deliver_internal(m, now, &item);
         } else {
@@ -134,6 +219,8 @@ void member_queue_deliver(struct member *m, struct instant now)
                                    item.index);
         }
     }
+
+    refuse_old_writes(m, now);
 
     /* Reuse the first slots, so that the other pages of the ring stay untouched. */
     if (m->head == m->tail) {
@@ -154,21 +241,21 @@ static void begin_batch(struct member *m, struct instant now, uint64_t commands_
 
 static uint64_t batches_n(const struct member *m)
 {
-    return (m->sent - m->answered + MAX_command - 1) / MAX_command;
+    return (m->sent - m->answered + m->batch_max - 1) / m->batch_max;
 }
 
 /* Send the nth batch in flight; 0 is the oldest. */
 static void send_batch(struct member *m, struct instant now, struct proc_id leader, uint64_t nth)
 {
     struct msg_propose *p = &m->batch.propose;
-    const uint64_t end = m->answered + m->oldest_n + nth * MAX_command;
+    const uint64_t end = m->answered + m->oldest_n + nth * m->batch_max;
 
     m->batch.kind = MSG_PROPOSE;
     m->batch.correlation = 0;
     p->origin = m->config.self;
     p->incarnation = m->config.incarnation;
     p->seq = m->seq + nth;
-    p->commands_n = nth == 0 ? m->oldest_n : MAX_command;
+    p->commands_n = nth == 0 ? m->oldest_n : m->batch_max;
     for (uint32_t i = 0; i < p->commands_n; i++) {
         VALID_AT(p->commands, i) = item_at(m, end - p->commands_n + i)->command;
     }
@@ -187,8 +274,9 @@ static void send_batch(struct member *m, struct instant now, struct proc_id lead
 void member_queue_send(struct member *m, struct instant now)
 {
     struct proc_id leader = replica_leader(&m->replica);
+    admit_writes(m, now);
     if (!in_flight(m) && m->sent < m->tail) {
-        begin_batch(m, now, MAX_command);
+        begin_batch(m, now, m->batch_max);
     }
 
     if (!member_reaches(m, leader)) {
@@ -202,9 +290,9 @@ void member_queue_send(struct member *m, struct instant now)
     }
 
     /* Pipeline full batches: they cannot grow by waiting for the previous answer. */
-    while (proc_id_some(m->sent_to) && m->tail - m->sent >= MAX_command &&
-           batches_n(m) < MEMBER_BATCHES_MAX) {
-        m->sent += MAX_command;
+    while (proc_id_some(m->sent_to) && m->tail - m->sent >= m->batch_max &&
+           batches_n(m) < m->batches_max) {
+        m->sent += m->batch_max;
         send_batch(m, now, leader, batches_n(m) - 1);
     }
 }

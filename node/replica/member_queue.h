@@ -4,10 +4,11 @@
 
 #include "node/replica/member.h"
 
-#define MEMBER_BATCHES_MAX 16 /* in flight at once */
+#define MEMBER_FLIGHT_MAX (16 * MAX_command) /* commands in flight at once */
 /* After NOT_LEADER, wait this long before resending the batch to the presumed leader. */
 #define MEMBER_NOT_LEADER_WAIT_MS 10
 
+void member_queue_init(struct member *m);
 MUST_CHECK enum err member_queue_add(struct member *m, struct instant now,
                                      const struct msg_command *command, uint64_t tag,
                                      bool internal);

@@ -102,6 +102,7 @@ enum err replica_init(struct replica *r, const struct replica_config *config)
     r->members = members_first(config->topology);
     raft_set_snapshot_threshold(&r->raft, every);
     raft_set_snapshot_trailing(&r->raft, log->snapshot_keeps != 0 ? log->snapshot_keeps : keeps);
+    raft_set_max_inflight_entries(&r->raft, topology_entries_in_flight(log));
     raft_set_max_catch_up_round_duration(&r->raft, election * REPLICA_CATCH_UP_ELECTIONS);
 
     replica_log_init(&r->log, config->io);
@@ -215,7 +216,8 @@ static void notice_state_change(struct replica *r)
 
     r->standing = standing;
     r->term = term;
-    r->entry_busy = r->barrier_busy = r->confirm_wanted = false;
+    r->barrier_busy = r->confirm_wanted = false;
+    r->batches_n = r->flight_first = r->flight_n = 0;
     r->next_len = 0;
 
     struct event event = {.kind = EVENT_RAFT_STATE, .value = standing, .value2 = (int64_t)term};
@@ -262,33 +264,90 @@ static void end_barrier(struct replica *r)
     }
 }
 
-static void begin_entry(struct replica *r, struct instant now)
+/* The waiting batches that form the next entry. */
+struct cut {
+    uint32_t batches;
+    size_t len;
+    bool full; /* it cannot grow by waiting */
+};
+
+/* A batch is never split, so one from a node with a higher limit gets an entry of its own. */
+static struct cut cut_entry(const struct replica *r)
 {
-    size_t len = (r->next_len + ENTRY_ALIGN - 1) / ENTRY_ALIGN * ENTRY_ALIGN;
-    struct raft_buffer buf = {.base = raft_malloc(len), .len = len};
-    if (buf.base == NULL) {
-        r->failure = ERR_MEMORY;
-        return;
+    const uint32_t limit = r->config.topology->raft.commands_per_entry;
+    if (limit == 0) {
+        return (struct cut){.batches = r->batches_n, .len = r->next_len};
     }
 
-    memset(r->next + r->next_len, 0, len - r->next_len);
-    put32(r->next, REPLICA_ENTRY_FORMAT);
-    put32(r->next + 4, (uint32_t)(r->next_len - REPLICA_ENTRY_HEAD));
-    memcpy(buf.base, r->next, len);
+    struct cut cut = {0};
+    uint32_t commands = 0;
+    for (; cut.batches < r->batches_n; cut.batches++) {
+        const struct replica_batch *batch = &r->batches[cut.batches];
+        if (cut.batches > 0 && commands + batch->commands > limit) {
+            break;
+        }
+        commands += batch->commands;
+        cut.len += batch->len;
+    }
 
-    int code = raft_apply(&r->raft, &r->apply, &buf, 1, NULL);
+    cut.full = commands >= limit || cut.batches < r->batches_n;
+    return cut;
+}
+
+/* Returns whether the entry is appended. */
+static bool begin_entry(struct replica *r, struct instant now, struct cut cut)
+{
+    size_t len = (REPLICA_ENTRY_HEAD + cut.len + ENTRY_ALIGN - 1) / ENTRY_ALIGN * ENTRY_ALIGN;
+    uint8_t *bytes = raft_calloc(1, len);
+    if (bytes == NULL) {
+        r->failure = ERR_MEMORY;
+        return false;
+    }
+
+    put32(bytes, REPLICA_ENTRY_FORMAT);
+    put32(bytes + 4, (uint32_t)cut.len);
+    memcpy(bytes + REPLICA_ENTRY_HEAD, r->next, cut.len);
+
+    struct replica_flight *f = &r->flight[(r->flight_first + r->flight_n) % REPLICA_FLIGHT_MAX];
+    const struct raft_buffer buf = {.base = bytes, .len = len};
+    int code = raft_apply(&r->raft, &f->request, &buf, 1, NULL);
     if (code == RAFT_NOTLEADER || code == RAFT_NOSPACE) {
-        raft_free(buf.base); /* lost leadership, or a majority of disks is full: retry later */
-        return;
+        raft_free(bytes); /* lost leadership, or a majority of disks is full: retry later */
+        return false;
     }
     if (code != 0) {
         r->failure = err_from_raft(code); /* libraft may have freed the buffer, so do not free it */
-        return;
+        return false;
     }
 
-    r->entry_busy = true;
-    r->entry_at = now;
-    r->next_len = 0;
+    f->since = now;
+    r->flight_n++;
+    r->next_len -= cut.len;
+    r->batches_n -= cut.batches;
+    memmove(r->next, r->next + cut.len, r->next_len);
+    memmove(r->batches, r->batches + cut.batches, r->batches_n * sizeof r->batches[0]);
+    return true;
+}
+
+static void begin_entries(struct replica *r, struct instant now)
+{
+    const uint32_t window =
+        min(topology_entries_in_flight(&r->config.topology->raft), (uint32_t)REPLICA_FLIGHT_MAX);
+    while (r->batches_n > 0 && r->flight_n < window && r->failure == ERR_OK) {
+        const struct cut cut = cut_entry(r);
+        if ((r->flight_n > 0 && !cut.full) || !begin_entry(r, now, cut)) {
+            return;
+        }
+    }
+}
+
+static void end_entries(struct replica *r, struct instant now, uint64_t applied)
+{
+    while (r->flight_n > 0 && applied >= r->flight[r->flight_first].request.index) {
+        count_commit(r, instant_since(now, r->flight[r->flight_first].since));
+        r->flight_n--;
+        r->flight_first = r->flight_n > 0 ? (r->flight_first + 1) % REPLICA_FLIGHT_MAX : 0;
+    }
 }
 
 static void lead(struct replica *r, struct instant now)
@@ -302,16 +361,13 @@ static void lead(struct replica *r, struct instant now)
         count_commit(r, instant_since(now, r->barrier_at));
         end_barrier(r);
     }
-    if (r->entry_busy && applied >= r->apply.index) {
-        count_commit(r, instant_since(now, r->entry_at));
-        r->entry_busy = false;
-    }
+    end_entries(r, now, applied);
 
     if (!r->barrier_busy && (r->serving_term != r->term || r->confirm_wanted)) {
         begin_barrier(r, now, r->confirm_wanted);
     }
-    if (r->serving_term == r->term && !r->entry_busy && r->next_len > 0) {
-        begin_entry(r, now);
+    if (r->serving_term == r->term) {
+        begin_entries(r, now);
     }
 }
 
@@ -500,11 +556,17 @@ enum err replica_submit(struct replica *r, const struct msg *propose)
         return ERR_STATE;
     }
 
-    size_t at = r->next_len > 0 ? r->next_len : REPLICA_ENTRY_HEAD;
-    size_t len = 0;
-    TRY(codec_pack(propose, r->next + at, sizeof r->next - at - ENTRY_ALIGN, &len));
+    if (r->batches_n == REPLICA_BATCHES_MAX) {
+        return ERR_FULL;
+    }
 
-    r->next_len = at + len;
+    const size_t room = REPLICA_ENTRY_MAX - REPLICA_ENTRY_HEAD - ENTRY_ALIGN - r->next_len;
+    size_t len = 0;
+    TRY(codec_pack(propose, r->next + r->next_len, room, &len));
+
+    r->next_len += len;
+    r->batches[r->batches_n++] =
+        (struct replica_batch){.len = (uint32_t)len, .commands = propose->propose.commands_n};
     return ERR_OK;
 }
 

@@ -7,9 +7,10 @@
  * calls after every event of its loop.
  *
  * A log entry is a format number and a length (4 bytes each, little endian), then a codec batch of
- * `propose` messages, padded to 8 bytes. One entry is in flight at a time; what arrives meanwhile
- * forms the next (group commit). Requests to libraft carry no callback, because not every raft_io
- * could fire one; a request is complete when the applied index reaches it. */
+ * `propose` messages, padded to 8 bytes. What arrives while an entry is in flight forms the next
+ * (group commit). Only an entry that raft.commands_per_entry keeps from growing does not wait
+ * (pipelining). Requests to libraft carry no callback, because not every raft_io could fire one; a
+ * request is complete when the applied index reaches it. */
 #ifndef NODE_REPLICA_REPLICA_H
 #define NODE_REPLICA_REPLICA_H
 
@@ -23,6 +24,8 @@
 #include <raft.h>
 
 #define REPLICA_ENTRY_MAX   262144 /* bytes of one log entry */
+#define REPLICA_BATCHES_MAX 16384  /* that wait for an entry */
+#define REPLICA_FLIGHT_MAX  1024   /* entries of commands that are appended and not yet applied */
 #define REPLICA_ADDRESS_LEN 48
 #define REPLICA_SENDS       8 /* to a follower, whose times are kept */
 
@@ -128,6 +131,17 @@ struct replica_commits {
     struct duration sum, longest;
 };
 
+/* A batch that waits for an entry. */
+struct replica_batch {
+    uint32_t len, commands;
+};
+
+/* An entry of commands in flight. */
+struct replica_flight {
+    struct raft_apply request;
+    struct instant since;
+};
+
 /* See replica_rejoin.h. All zero: the node has its disk. */
 struct replica_rejoin {
     bool deaf, abstains;
@@ -191,14 +205,12 @@ struct replica {
     struct replica_commits commits;
 
     struct raft_change change;
-    struct raft_apply apply;
     struct raft_barrier barrier;
     struct raft_transfer transfer;
 
     bool running, closed;
-    bool entry_busy, barrier_busy, confirm_wanted, confirm_busy;
+    bool barrier_busy, confirm_wanted, confirm_busy;
     enum err failure;          /* ERR_OK: none */
-    struct instant entry_at;   /* when the latest entry of commands was submitted */
     struct instant barrier_at; /* when the latest barrier was submitted */
     struct instant passed;     /* when the latest committed barrier was submitted */
     uint64_t serving_term;     /* the last term in which our barrier committed; 0: none */
@@ -219,10 +231,13 @@ struct replica {
     struct instant timeout_at; /* when the election timer expires, if before the next tick */
     uint64_t hashed;           /* index of the last hash that was traced */
     size_t log_bytes;          /* applied since the last snapshot */
-    size_t next_len;           /* length of `next`, the entry being assembled */
+    size_t next_len;           /* of `next` */
+    uint32_t batches_n, flight_first, flight_n;
     /* The large fields come last: replica_init does not clear them, so unused pages stay
      * untouched. */
-    uint8_t next[REPLICA_ENTRY_MAX];
+    uint8_t next[REPLICA_ENTRY_MAX]; /* the waiting batches, packed */
+    struct replica_batch batches[REPLICA_BATCHES_MAX];
+    struct replica_flight flight[REPLICA_FLIGHT_MAX]; /* a ring */
     struct msg decoded, answer;
     struct replica_log log; /* a copy for display */
 };
@@ -247,8 +262,8 @@ void replica_poll(struct replica *r, struct instant now);
 void replica_notice(struct replica *r);
 struct instant replica_deadline(const struct replica *r);
 
-/* Leader only: add a batch (a MSG_PROPOSE) to the next log entry.
- * Errors   ERR_STATE: not the leader; ERR_FULL: the entry is full, retry after a commit */
+/* Leader only: add a batch (a MSG_PROPOSE) to those that wait for a log entry.
+ * Errors   ERR_STATE: not the leader; ERR_FULL: too many wait, retry after a commit */
 MUST_CHECK enum err replica_submit(struct replica *r, const struct msg *propose);
 /* Leader only: confirm the leadership with a barrier entry. The `confirmed` hook is called once for
  * all requests that were made before the barrier was submitted.

@@ -115,6 +115,18 @@ holds() { [ "$(jq "$1" "${2:-/dev/stdin}")" = true ]; }
     "$REHOME" raft promote n7 --json | holds '.voters == 7'
 }
 
+# bats test_tags=full
+@test "raft_batch reaches the nodes of a real run, and a running cluster says that it keeps its own" {
+    site 3 "commands_per_entry: 1"
+    printf '%s\n' 'name: mine' 'title: Mine' 'topology: ./site.yaml' 'raft_batch: 2' 'faults: [{at: 0s, for: 100ms, fault: hang, target: follower}]' >mine.yaml
+    "$REHOME" scenario run ./mine.yaml --backend local --report run --quiet
+    grep -qa 'entries_in_flight: 2' run/run.db
+
+    "$REHOME" up --topology site.yaml --quiet
+    run -0 "$REHOME" scenario run ./mine.yaml --here
+    [[ "$output" == *"raft_batch: 2 has no effect"*"which is 32"* ]]
+}
+
 @test "an unsafe or impossible setting is refused with its reason" {
     while IFS='|' read -r settings reason; do
         site 3 "$settings"

@@ -142,6 +142,15 @@ static int start_here(struct run *r)
     free(now);
     TRY(code);
 
+    const uint32_t asked = r->options->scenario->raft_batch;
+    const uint32_t in_flight = topology_entries_in_flight(&r->cluster.topology.raft);
+    if (asked != 0 && asked != in_flight) {
+        outcome_progress(
+            "raft_batch: %u has no effect: a running cluster keeps the raft.entries_in_flight "
+            "of its topology, which is %u",
+            asked, in_flight);
+    }
+
     /* A step may bring back a node that is no member now, so this takes the whole site. */
     return scenario_setup_admit(r->options->scenario, &r->cluster.topology);
 }

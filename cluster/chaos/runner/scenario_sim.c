@@ -544,7 +544,6 @@ static struct sim_raft_options raft_options(const struct scenario_sim *sim)
     return (struct sim_raft_options){.trace_logs = sim->setup.traces_logs,
                                      .trace_messages = s->raft_trace,
                                      .latency = {s->raft_latency.us},
-                                     .batch = s->raft_batch,
                                      .bug = s->raft_bug,
                                      .timers_held = &sim->phases.state.pace.timers_held,
                                      .timer_seed =

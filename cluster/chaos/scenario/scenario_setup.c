@@ -54,6 +54,7 @@ struct topology_change scenario_setup_change(const struct scenario *s)
 {
     const bool has_fickle = s->fickle_percent != 0 || s->fickle_given;
     return (struct topology_change){.snapshot_every = s->snapshot_every,
+                                    .entries_in_flight = s->raft_batch,
                                     .fickle_percent = has_fickle ? &s->fickle_percent : NULL,
                                     .partition = s->partition,
                                     .witness = scenario_needs_witness(s)};
@@ -64,6 +65,7 @@ static void load_site(const struct scenario *s, const char *profile, uint64_t se
 {
     scenario_topology(&s->site, profile, ret);
     ret->traffic.fickle_percent = s->fickle_percent;
+    ret->raft.entries_in_flight = s->raft_batch;
 
     if (s->site.traffic_seed == 0 && !s->site.traffic_seed_given) {
         ret->traffic.seed = seed;

@@ -48,6 +48,9 @@ static void add_raft(json_t *all, const struct topology *t)
     add(all, "raft.voters", count_of(members_count(members_first(t).voters)));
     add(all, "raft.snapshot_every", count_of(every));
     add(all, "raft.snapshot_keeps", count_of(r->snapshot_keeps != 0 ? r->snapshot_keeps : keeps));
+    add(all, "raft.commands_per_entry",
+        r->commands_per_entry != 0 ? count_of(r->commands_per_entry) : json_string("no limit"));
+    add(all, "raft.entries_in_flight", count_of(topology_entries_in_flight(r)));
 }
 
 static void add_timers(json_t *all, const struct topology *t)

@@ -199,11 +199,23 @@ static void on_changed(void *context, struct instant now, const struct registry_
     s->hooks.changed(s->hooks.context, now, change);
 }
 
+/* Under overload, a write may use up its time before it gets into the queue. */
+static bool is_from_backlog(const struct member *m, struct instant now, uint64_t tag)
+{
+    const struct member_item *last = &m->backlog[(m->backlog_head - 1) % MEMBER_QUEUE_MAX];
+    return m->backlog_head > 0 && last->tag == tag && now.us - last->since.us > m->give_up.us;
+}
+
 static void on_result(void *context, struct instant now, uint64_t tag,
                       const struct msg_command_result *result, uint64_t index)
 {
     struct audit_node *n = context;
     const struct member *m = &n->node->member;
+    if (index == 0 && is_from_backlog(m, now, tag)) {
+        n->member.hooks.result(n->member.hooks.context, now, tag, result, index);
+        return;
+    }
+
     const struct member_item *item = &m->queue[(m->head - 1) % MEMBER_QUEUE_MAX];
     const bool late = now.us - item->since.us >= m->patience.us;
     const bool given_up =

@@ -405,7 +405,7 @@ void audit_member_handled(struct audit_node *n, const struct audit_input *in)
                           n->name, m->seq, audit_node_name(n, in->from.v), msg->proposed.index);
     } else if (msg->kind == MSG_PROPOSE && m->serving && answer_to(m, msg) == MSG_NONE) {
         audit_rule_always(
-            n->c, p->waits.commands_n > 0 || m->replica.next_len > 0 || m->replica.entry_busy,
+            n->c, p->waits.commands_n > 0 || m->replica.next_len > 0 || m->replica.flight_n > 0,
             "the leader drops a batch: "
             "%s neither appends nor keeps batch %" PRIu64 " of %s",
             n->name, msg->propose.seq, audit_node_name(n, in->from.v));
@@ -479,8 +479,8 @@ static void judge_flight(struct audit_node *n, struct instant now)
         n->name, audit_node_name(n, leader.v), m->seq, audit_node_name(n, m->sent_to.v),
         due(m->retry_at, now).text, wait.us / 1000, due(member_deadline(m), now).text);
     audit_rule_always(n->c,
-                      !sent || m->tail - m->sent < MAX_command ||
-                          m->sent - m->answered > (uint64_t)(MEMBER_BATCHES_MAX - 1) * MAX_command,
+                      !sent || m->tail - m->sent < m->batch_max ||
+                          m->sent - m->answered > (uint64_t)(m->batches_max - 1) * m->batch_max,
                       "a full batch waits: "
                       "%s holds %" PRIu64 " commands back from %s, and has only %" PRIu64 " in "
                       "flight",
@@ -562,20 +562,19 @@ static void judge_leading(struct audit_node *n)
 {
     const struct replica *r = &n->node->member.replica;
     const uint64_t applied = r->raft.last_applied;
-    audit_rule_always(n->c,
-                      (!r->entry_busy || applied < r->apply.index) &&
-                          (!r->barrier_busy || applied < r->barrier.index),
+    const raft_index oldest =
+        r->flight_n > 0 ? r->flight[r->flight_first].request.index : UINT64_MAX;
+    audit_rule_always(n->c, applied < oldest && (!r->barrier_busy || applied < r->barrier.index),
                       "the leader waits for an entry that is applied: "
                       "%s has applied entry %" PRIu64 ", and still waits for entry %llu",
-                      n->name, applied,
-                      r->entry_busy && applied >= r->apply.index ? r->apply.index
-                                                                 : r->barrier.index);
+                      n->name, applied, applied >= oldest ? oldest : r->barrier.index);
     if (n->audit->rules.calm >= AUDIT_HEALED && r->raft.leader_state.transferee == 0) {
         audit_rule_always(
-            n->c, (r->next_len == 0 || r->entry_busy) && (!r->confirm_wanted || r->barrier_busy),
+            n->c, (r->next_len == 0 || r->flight_n > 0) && (!r->confirm_wanted || r->barrier_busy),
             "the leader holds an entry back: "
             "%s could append %s after entry %" PRIu64 ", and does not",
-            n->name, r->next_len > 0 && !r->entry_busy ? "commands" : "a barrier", replica_last(r));
+            n->name, r->next_len > 0 && r->flight_n == 0 ? "commands" : "a barrier",
+            replica_last(r));
     }
 }
 
@@ -739,7 +738,7 @@ void audit_member_look(struct audit_node *n)
             "round or a barrier for it%s",
             n->name, max(p->read_seq, n->peers[id.v].read_seq), audit_node_name(n, id.v),
             has_lost_disk(n, id) ? "; a server that has lost its disk asks for one to rejoin" : "");
-        audit_rule_always(c, p->queued_seq == 0 || r->entry_busy || r->next_len > 0,
+        audit_rule_always(c, p->queued_seq == 0 || r->flight_n > 0 || r->next_len > 0,
                           "a batch counts as being in flight, and is not: "
                           "%s waits for batch %" PRIu64 " of %s, and has no entry under way",
                           n->name, p->queued_seq, audit_node_name(n, id.v));

@@ -89,6 +89,7 @@ static const struct {
     const char *field, *setting;
 } shadows[] = {{"partition", "policies.partition"},
                {"fickle_percent", "traffic.fickle_percent"},
+               {"raft_batch", "raft.entries_in_flight"},
                {"snapshot_every", "raft.snapshot_every"},
                {"snapshot_every", "raft.snapshot_keeps"}};
 
