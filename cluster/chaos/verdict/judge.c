@@ -195,6 +195,7 @@ int judge_record(const struct cluster *c, const char *run_folder,
     struct runfile_scenario with_errors = *rehearsal;
     with_errors.errors = errors;
     with_errors.steps = steps;
+    with_errors.build = c->build;
     enum err err = recording_collect(run_folder, c->folder, &c->topology, &with_errors);
     json_decref(errors);
     json_decref(steps);

@@ -2,6 +2,7 @@
 
 #include "cluster/judge/store/runfile.h"
 #include "cluster/judge/store/save.h"
+#include "cluster/lab/host/process/build_id.h"
 #include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/sim/sim_clock.h"
 #include "cluster/site/topology_text.h"
@@ -58,8 +59,9 @@ int sim_run_keep(const char *folder, const struct history *h,
     snprintf(path, sizeof path, "%.*s/topology.yaml", WORKDIR_PATH_MAX - 16, folder);
     TRY(write_topology(path, h->topology));
 
-    const struct save_run what = {
+    struct save_run what = {
         .topology_file = path, .rehearsal = *rehearsal, .wall_us = SIM_CLOCK_WALL_US};
+    what.rehearsal.build = build_id_text();
     enum err err = save_history(folder, h, &what);
     if (err != ERR_OK) {
         return outcome_error(OUTCOME_IO, NULL, "cannot write %s: %s", run, err_text(err));

@@ -298,6 +298,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
     const char *site = runfile_meta(runfile, RUNFILE_META_SITE, value);
     snprintf(j->site, sizeof j->site, "%.*s", NAME_LEN - 1,
              site[0] != '\0' ? site : topology->name);
+    snprintf(j->build, sizeof j->build, "%.16s", runfile_meta(runfile, RUNFILE_META_BUILD, value));
     j->seed = strtoull(runfile_meta(runfile, "seed", value), NULL, 10);
 
     TRY(judge(j, runfile, topology, older, piece_events));
@@ -314,6 +315,11 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
     j->verdict = step_checks_add(&j->run.history, steps, j->results, &j->results_n);
     j->steps = steps;
     return ERR_OK;
+}
+
+const char *judged_build(const struct judged *judged)
+{
+    return judged->build[0] != '\0' ? judged->build : NULL;
 }
 
 void judged_free(struct judged *judged)

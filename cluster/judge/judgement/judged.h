@@ -16,6 +16,7 @@ struct judged {
     struct load run; /* of several pieces: only the outline (run_outline.h) */
     size_t pieces_n;
     char scenario[64], title[128], site[NAME_LEN];
+    char build[NAME_LEN]; /* see judged_build */
     uint64_t seed;
     enum verdict verdict;
     size_t results_n;
@@ -44,6 +45,8 @@ MUST_CHECK enum err judged_make_by(struct runfile *runfile, const struct topolog
                                    judged_older *older, int64_t piece_events,
                                    struct judged *ret_judged);
 void judged_free(struct judged *judged);
+/* The build that played the run; NULL if its release did not record that. */
+const char *judged_build(const struct judged *judged);
 /* The JSON `ledger` of a run as it stood at a moment, a new reference. Its key `wrong` lists the
  * legs that the ledger cannot account for. `piece_events` and the errors as for judged_make_by. */
 MUST_CHECK enum err judged_ledger(struct runfile *runfile, const struct topology *topology,

@@ -667,6 +667,7 @@ enum err runfile_rehearsal_keep(struct runfile *r, const struct runfile_scenario
     TRY(runfile_meta_set(r, "scenario", or_empty(what->scenario)));
     TRY(runfile_meta_set(r, "title", or_empty(what->title)));
     TRY(runfile_meta_set(r, RUNFILE_META_SITE, or_empty(what->site)));
+    TRY(runfile_meta_set(r, RUNFILE_META_BUILD, or_empty(what->build)));
     TRY(keep_promises(r, what->promises, what->promises_n));
     TRY(keep_json(r, STEPS, what->steps));
     TRY(keep_json(r, ERRORS, what->errors));

@@ -30,6 +30,7 @@
 #define RUNFILE_META_DELIVERED "delivered_us"  /* runfile_scenario: delivered_us */
 #define RUNFILE_META_READS     "default_reads" /* `raft.reads` if the topology does not say */
 #define RUNFILE_META_SITE      "site"          /* runfile_scenario: site */
+#define RUNFILE_META_BUILD     "build"         /* runfile_scenario: build */
 #define RUNFILE_META_FROM      "from_us"       /* these three are the limits of load.h */
 #define RUNFILE_META_UNTIL     "until_us"
 #define RUNFILE_META_PART      "part_until_us"
@@ -83,7 +84,8 @@ struct runfile_scenario {
      * played a list of faults, "at_most": {key of timings: ms}, and "lesson": {"title",
      * "steps"}. */
     const json_t *steps;
-    const char *site; /* NULL: the topology's name */
+    const char *site;  /* NULL: the topology's name */
+    const char *build; /* of the programs that played it; may be NULL */
     const struct promise *promises;
     size_t promises_n;
     uint64_t seed;

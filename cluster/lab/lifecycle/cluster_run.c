@@ -14,6 +14,7 @@
 #include "cluster/lab/host/backend/rootless.h"
 #include "cluster/lab/host/disk/disk_loss.h"
 #include "cluster/lab/host/machine/firewall.h"
+#include "cluster/lab/host/process/build_id.h"
 #include "cluster/lab/host/process/proc.h"
 #include "cluster/lab/host/process/slowdown.h"
 #include "cluster/lab/host/workdir/cluster_lock.h"
@@ -562,6 +563,7 @@ static int prepare(const struct cluster_run_options *options, struct cluster *c,
                              "cannot make keys in %s", path);
     }
 
+    snprintf(c->build, sizeof c->build, "%s", build_id_text());
     c->began_us = tick_now_us();
     c->wall_us = c->began_us + loop_wall_offset_us();
     c->clock = loop_clock();

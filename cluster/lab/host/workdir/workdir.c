@@ -442,6 +442,7 @@ int workdir_load(const struct workdir *h, const char *name, struct cluster *ret)
     ret->clock = json_integer_value(json_object_get(root, "clock"));
     ret->wall_us = json_integer_value(json_object_get(root, "wall_us"));
     ret->started_hash = saved_hash(root);
+    copy_string(root, "build", "", ret->build, sizeof ret->build);
 
     workdir_path(ret, path, sizeof path, "topology.yaml");
     enum err err = topology_file_load(path, stderr, &ret->topology);
@@ -502,6 +503,7 @@ int workdir_save(const struct cluster *c, bool up)
                   (json_int_t)c->began_us, "clock", (json_int_t)c->clock, "wall_us",
                   (json_int_t)c->wall_us, "again", json_text_of(c->again));
     json_object_set_new(root, "version", json_string(REHOME_VERSION));
+    json_object_set_new(root, "build", json_text_of(c->build));
     json_object_set_new(root, "lan", json_string(c->lan));
     json_object_set_new(root, "disks", json_boolean(up && c->disks));
     char *text = json_dumps(root, JSON_INDENT(1));

@@ -61,6 +61,7 @@ struct cluster {
     int64_t clock;          /* identifies that monotonic clock (loop_clock) */
     int64_t wall_us;        /* the wall clock at that start; 0: not known */
     uint64_t started_hash;  /* of the topology of that start; 0: not known */
+    char build[NAME_LEN];   /* of the programs of that start; "": not known */
     struct topology topology;
 };
 
