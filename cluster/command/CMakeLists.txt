@@ -45,6 +45,7 @@ rehome_library(command
         registry_read.c
         run_replay.c
         status_json.c
+        sweep_report.c
         topology_import.c
         verdict_output.c
     USES bench random search classroom impact query softphone sweep export ged188)

@@ -4,6 +4,7 @@
 #include "cluster/command/command.h"
 #include "cluster/command/course_file.h"
 #include "cluster/command/run_replay.h"
+#include "cluster/command/sweep_report.h"
 #include "cluster/command/verdict_output.h"
 #include "cluster/judge/export/jepsen.h"
 #include "cluster/judge/export/jepsen_forwards.h"
@@ -180,13 +181,12 @@ const struct options_spec command_report_spec = {
     .examples = "rehome report\nrehome report latest -o failover.html\n"
                 "rehome report latest --replay -o replay.html",
     .lacks = OPTIONS_NO_WAIT,
-    .args_doc = "[RUN]",
+    .args_doc = "[RUN|SWEEP]",
     .doc =
         "Writes a recorded run as one HTML file; without a name, that of the cluster if it runs, "
-        "or else the newest.",
+        "or else the newest. With --against, it compares two runs, or the folders of two sweeps.",
     .rows = {{"output", 'o', "FILE", "write it there", NULL, &output},
-             {"against", 0, "OTHER", "overlay it on that run, aligned on their first faults", NULL,
-              &against},
+             {"against", 0, "OTHER", "compare it with that run or sweep", NULL, &against},
              {"replay", 0, NULL,
               "write the live page with this run instead, to wind through offline", &replay, NULL},
              {"fault", 0, "N", "with --replay: only the time around the Nth fault", NULL,
@@ -215,7 +215,24 @@ static void report_one(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
     }
 }
 
-static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
+/* Say whether the builds or the settings differ. Stdout has only the path, or the JSON. */
+static void tell_differences(const struct options *o, const struct judged *const runs[2],
+                             json_t *json)
+{
+    const char *const builds[] = {judged_build(runs[0]), judged_build(runs[1])};
+    json_t *settings = comparison_settings(runs);
+    json_t *notes = comparison_notes(builds, settings);
+    for (size_t i = 0; i < json_array_size(notes) && !o->quiet && !o->json; i++) {
+        outcome_progress("%s", json_string_value(json_array_get(notes, i)));
+    }
+
+    json_object_update_new(json, json_pack("{s:[o, o], s:o, s:o}", "builds",
+                                           json_text_of(builds[0]), json_text_of(builds[1]),
+                                           "settings_that_differ", settings, "notes", notes));
+}
+
+/* Adds what it has found to `json`. */
+static void report_two(const struct options *o, json_t *json, char ret_path[WORKDIR_PATH_MAX])
 {
     static struct opened runs[2];
     const char *names[2];
@@ -238,8 +255,8 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
         }
     }
 
-    comparison_write(out_file_begin(&page),
-                     (const struct judged *const[]){&runs[0].judged, &runs[1].judged}, names);
+    const struct judged *const both[] = {&runs[0].judged, &runs[1].judged};
+    comparison_write(out_file_begin(&page), both, names);
     if (output != NULL) {
         snprintf(ret_path, WORKDIR_PATH_MAX, "%s", output);
     } else {
@@ -247,6 +264,7 @@ static void report_two(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
                  runs[0].folder);
     }
     outcome_need(out_file_end(&page, ret_path));
+    tell_differences(o, both, json);
 }
 
 static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MAX])
@@ -272,22 +290,29 @@ static void report_replay(const struct options *o, char ret_path[WORKDIR_PATH_MA
 
 int command_report(const struct options *o, struct view *)
 {
+    if (sweep_report_is_meant(o->args[0], against)) {
+        return sweep_report_compare(o, against, output);
+    }
+
     char path[WORKDIR_PATH_MAX] = "";
+    json_t *json = json_pack("{s:i}", "schema", 1);
     if (lessons) {
         snprintf(path, sizeof path, "%s", output != NULL ? output : "classroom.html");
-        TRY(course_file_write(path));
+        outcome_need(course_file_write(path));
     } else if (replay) {
         report_replay(o, path);
     } else if (against != NULL) {
-        report_two(o, path);
+        report_two(o, json, path);
     } else {
         report_one(o, path);
     }
 
+    json_object_set_new(json, "report", json_text_of(path));
     if (o->json) {
-        table_json(json_pack("{s:i, s:o}", "schema", 1, "report", json_text_of(path)));
+        table_json(json);
     } else {
         puts(path);
+        json_decref(json);
     }
     return OUTCOME_DONE;
 }

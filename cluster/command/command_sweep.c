@@ -1,10 +1,9 @@
 /* The subcommand `sweep`: an experiment over many seeds, with a table, a CSV file and charts. */
 #include "cluster/command/command.h"
 #include "cluster/command/verdict_output.h"
-#include "cluster/lab/files/out_file.h"
-#include "cluster/study/sweep/sweep_data.h"
 #include "cluster/study/sweep/sweep_doubts.h"
-#include "cluster/study/sweep/sweep_page.h"
+#include "cluster/study/sweep/sweep_folder.h"
+#include "cluster/study/sweep/sweep_kept.h"
 #include "cluster/study/sweep/sweep_sum.h"
 #include "cluster/study/sweep/sweep_text.h"
 #include "cluster/study/sweep/sweep_trials.h"
@@ -27,7 +26,8 @@ const struct options_spec command_sweep_spec = {
     .lacks = OPTIONS_NO_WAIT | OPTIONS_CLUSTER,
     .args_doc = "NAME|FILE",
     .doc = "Play an experiment, or any scenario, over many seeds for each value of one or two "
-           "settings. It prints a table, and writes a CSV file and a page of charts. The supplied "
+           "settings. It prints a table, and writes a page of charts and their data. `rehome "
+           "report --against` compares two sweeps. The supplied "
            "experiments are election-timeout (Figure 16 of the Raft paper), election-disks, "
            "commit-latency, slow-disks, slow-follower, packet-loss, pre-vote, handover, "
            "reads and keepalive.\n\n"
@@ -47,9 +47,10 @@ const struct options_spec command_sweep_spec = {
              {"real-trials", 0, "N", "how many of those for each value (default: 5)", NULL,
               &real_trials},
              BACKEND_PLACE_ROWS(ask.place),
-             {"jobs", 'j', "N", "simulated trials at a time (default: one for each core)", NULL,
-              &jobs},
-             {"report", 0, "DIR", "where " SWEEP_PAGE " and " SWEEP_CSV " go", NULL, &ask.report}},
+             {"jobs", 'j', "N", "simulated trials at a time " OPTIONS_JOBS_DEFAULT, NULL, &jobs},
+             {"report", 0, "DIR", "where " SWEEP_PAGE ", the data and the charts go", NULL,
+              &ask.report},
+             OPTIONS_FROM},
     .args_min = 1,
     .args_max = 1};
 
@@ -75,6 +76,7 @@ static int read_options(const struct options *o)
     static struct setting settings[OPTIONS_LIST_MAX];
     ask.word = o->args[0];
     ask.quiet = o->quiet;
+    ask.from = o->from;
     ask.jobs = options_jobs(jobs);
 
     for (ask.settings = settings; vary[ask.settings_n] != NULL; ask.settings_n++) {
@@ -122,30 +124,21 @@ static void warn_of_doubts(const struct sweep *s)
     }
 }
 
-static int save(const struct sweep *s, const char *name, void (*put)(FILE *, const struct sweep *))
-{
-    char path[WORKDIR_PATH_MAX];
-    struct out_file file;
-    snprintf(path, sizeof path, "%s/%s", s->folder, name);
-
-    put(out_file_begin(&file), s);
-    return out_file_end(&file, path);
-}
-
 static int conclude(struct sweep *s, bool json)
 {
     sweep_sum_choose_figures(s);
     sweep_doubts_find(s);
     warn_of_doubts(s);
 
-    TRY(save(s, SWEEP_CSV, sweep_data_csv));
-    TRY(save(s, SWEEP_PAGE, sweep_page_write));
-
-    if (json) {
-        table_json(sweep_data_json(s));
-    } else {
+    json_t *results = NULL;
+    const int saved = sweep_folder_end(s, &results);
+    if (saved == OUTCOME_DONE && json) {
+        table_json(json_incref(results));
+    } else if (saved == OUTCOME_DONE) {
         sweep_text_print(s);
     }
+    json_decref(results);
+    TRY(saved);
 
     const enum verdict verdict = sweep_sum_verdict(s);
     if (verdict == VERDICT_PASS) {
@@ -154,16 +147,27 @@ static int conclude(struct sweep *s, bool json)
     return verdict == VERDICT_FAIL ? OUTCOME_NO : OUTCOME_INCONCLUSIVE;
 }
 
-static int run(struct sweep *s, bool json)
+/* A folder of --from is read first, so that a refusal changes no file. */
+static int play(struct sweep *s, bool json)
 {
-    TRY(sweep_plan(s));
+    TRY(sweep_kept_take(s));
+    TRY(sweep_folder_begin(s));
     TRY(sweep_trials_check(s));
     warn_of_settings(s);
 
     const int played = sweep_trials_play(s);
     const int code = conclude(s, json);
-    sweep_trials_free(s);
     return played != OUTCOME_DONE ? played : code;
+}
+
+static int run(struct sweep *s, bool json)
+{
+    TRY(sweep_plan(s));
+
+    sweep_trials_new(s);
+    const int code = play(s, json);
+    sweep_trials_free(s);
+    return code;
 }
 
 int command_sweep(const struct options *o, struct view *)

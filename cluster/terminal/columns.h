@@ -149,10 +149,13 @@
     X(UNPLAYED, "UNPLAYED>", "the trials whose fault was not made; the figures leave them out")    \
     X(PUT_OFF, "PUT_OFF>", "the trials in which a fault came later than the file says")            \
     X(NEVER, "NEVER>", "the played trials in which the figure's event did not happen")             \
-    X(CI95, "CI95>", "with 95 % confidence, the true mean is at most this far from MEAN")          \
+    X(CI95, "CI95>", "with 95 % confidence, the true MEAN or DIFFERENCE is at most this far off")  \
     X(MEAN, "MEAN>", "the average over the trials that have the figure")                           \
     X(P99, "P99>", "the value that 99 % of the trials with the figure did not exceed")             \
     X(FORMULA, "FORMULA>", "the mean that the experiment's formula predicts")                      \
+    X(MEAN_A, "MEAN_A>", "of two sweeps that are compared: the mean in the first")                 \
+    X(MEAN_B, "MEAN_B>", "of two sweeps that are compared: the mean in that of --against")         \
+    X(DIFFERENCE, "DIFFERENCE>", "of two sweeps that are compared: MEAN_B less MEAN_A")            \
     X(RECOVERY_KEY, "RecoveryKey>", NULL)                                                          \
     X(ROUTER_CALL_KEY, "RouterCallKey>", NULL)                                                     \
     X(PERIPHERAL_CALL_KEY, "PeripheralCallKey>", NULL)                                             \

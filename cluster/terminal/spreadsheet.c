@@ -76,3 +76,8 @@ void spreadsheet_row(FILE *out, const json_t *columns, const json_t *row)
     }
     fputc('\n', out);
 }
+
+const char *spreadsheet_plain(const char *cell)
+{
+    return cell[0] == '\'' && is_formula(cell + 1) ? cell + 1 : cell;
+}

@@ -12,5 +12,7 @@
 void spreadsheet_head(FILE *out, const json_t *columns);
 /* Write these keys of an object. A key that is missing or null gives an empty cell. */
 void spreadsheet_row(FILE *out, const json_t *columns, const json_t *row);
+/* The text of a cell that was written so, without the apostrophe in front. */
+const char *spreadsheet_plain(const char *cell);
 
 #endif

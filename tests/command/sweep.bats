@@ -274,8 +274,9 @@ END
     wait "$background" || code=$?
     [ "$code" = 130 ]
 
-    # No trial is missing before the last one, not even that of the dead worker.
+    # No trial is missing before the last one, not even that of the dead worker, and none has failed.
     run cat sweep.json
+    holds 'all(.rows[]; .failed == 0)'
     holds ".complete == false and ([.rows[].trials] | add) == $(cells seed | wc -w)"
     [ "$(cells seed)" = "$(jq '.rows[] | range(.trials) + 1' sweep.json | paste -sd ' ')" ]
     grep -q 'Stopped after' out/sweep.html

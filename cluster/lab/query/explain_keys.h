@@ -20,6 +20,8 @@
     X("trials_unplayed", "of a row of a sweep: the trials whose fault was not made")          \
     X("trials_put_off", "of a row of a sweep: the trials in which a fault came late")         \
     X("mean_ci95", "the 95 % confidence interval of a mean, as [low, high]")                  \
+    X("difference_ci95", "the 95 % confidence interval of the difference of two sweeps")      \
+    X("variant", "of a row of a sweep: the number of its files in the folder `variants`")     \
     X("clock_margin_us", "how far the clocks of the run's machines may differ")               \
     X("judged", "the cases that a check judged")                                              \
     X("count", "how many there are")                                                          \

@@ -3,6 +3,9 @@ rehome_embed(style_source sweep_style_css sweep_style.css)
 
 rehome_library(sweep
     SOURCES
+        against.c
+        against_page.c
+        against_text.c
         experiment.c
         formula.c
         graph.c
@@ -12,8 +15,12 @@ rehome_library(sweep
         sweep_charts.c
         sweep_data.c
         sweep_doubts.c
+        sweep_folder.c
+        sweep_frame.c
+        sweep_kept.c
         sweep_labels.c
         sweep_page.c
+        sweep_stored.c
         sweep_sum.c
         sweep_text.c
         sweep_trials.c

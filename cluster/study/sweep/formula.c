@@ -107,8 +107,8 @@ static struct formula predict_read(const struct scenario *s, const struct topolo
     return f;
 }
 
-struct formula formula_predict(enum experiment_formula which, const struct scenario *s,
-                               const struct topology *t)
+static struct formula predict_first(enum experiment_formula which, const struct scenario *s,
+                                    const struct topology *t)
 {
     if (which == EXPERIMENT_READ) {
         return predict_read(s, t);
@@ -125,4 +125,16 @@ struct formula formula_predict(enum experiment_formula which, const struct scena
 
     f.holds = f.holds && !adds_delays(s);
     return f;
+}
+
+void formula_predict(enum experiment_formula which, uint32_t compared, const struct scenario *s,
+                     const struct topology *t, struct formula ret[MEASURES])
+{
+    for (uint32_t i = 0; i < MEASURES; i++) {
+        ret[i] = (struct formula){.mean = MEASURE_NONE};
+    }
+
+    if (compared < MEASURES) {
+        ret[compared] = predict_first(which, s, t);
+    }
 }

@@ -10,8 +10,9 @@ struct formula {
     bool holds;
 };
 
-struct formula formula_predict(enum experiment_formula which, const struct scenario *s,
-                               const struct topology *t);
+/* By figure. `compared` is the experiment's first one, or MEASURES if it names none. */
+void formula_predict(enum experiment_formula which, uint32_t compared, const struct scenario *s,
+                     const struct topology *t, struct formula ret[MEASURES]);
 
 /* For tables and charts. */
 static inline int64_t formula_shown(const struct formula *f)

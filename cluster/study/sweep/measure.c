@@ -4,11 +4,15 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define ROUNDING 1e-9 /* keeps a whole number from being computed as just below it */
 
 #define TIMING(key, title)         key, title, "ms", "timings", key, MEASURE_ONE, false
 #define TELEPHONE(key, title)      key, title, "ms", "timings", key, MEASURE_ONE, true
 #define LATENCY(key, title)        key "_ms", title, "ms", "replication", key "_us", 1, false
+#define AMOUNT(key, title, unit)   key, title, unit, "replication", key, MEASURE_ONE, false
 #define COUNT(section, key, title) key, title, "", section, key, MEASURE_ONE, false
 
 /* A new one goes last, because this is the order of the columns in trials.csv. */
@@ -31,8 +35,7 @@ static const struct measure measures[] = {
     {LATENCY("commit_p50", "Commit latency (a trial's median)")},
     {LATENCY("commit_p99", "Commit latency (a trial's p99)")},
     {LATENCY("commit_max", "Commit latency (a trial's worst)")},
-    {"lag_max", "Greatest lag of a follower", "entries", "replication", "lag_max", MEASURE_ONE,
-     false},
+    {AMOUNT("lag_max", "Greatest lag of a follower", "entries")},
     {COUNT("replication", "elections", "Leaders elected since the first fault")},
     {COUNT("replication", "terms", "Terms begun since the first fault")},
     {COUNT("exercised", "snapshots_installed", "Snapshots installed")},
@@ -42,9 +45,12 @@ static const struct measure measures[] = {
     {LATENCY("read_p50", "A reader's wait (a trial's median)")},
     {LATENCY("read_p99", "A reader's wait (a trial's p99)")},
     {LATENCY("read_max", "A reader's wait (a trial's worst)")},
-    {"stale_reads_percent", "Stale reads", "%", "replication", "stale_reads_percent", MEASURE_ONE,
-     false},
+    {AMOUNT("stale_reads_percent", "Stale reads", "%")},
     {LATENCY("stale_max", "Staleness of a read (a trial's worst)")},
+    {AMOUNT("writes_per_s", "Writes acknowledged", "writes a second")},
+    {AMOUNT("commands_per_entry", "Commands in an entry (a trial's mean)", "commands")},
+    {AMOUNT("lag_p50", "Lag of the slowest follower (a trial's median)", "entries")},
+    {AMOUNT("catch_up_ms", "Time until a node has caught up", "ms")},
 };
 static_assert(sizeof measures / sizeof measures[0] == MEASURES, "each figure has a row");
 
@@ -64,6 +70,28 @@ uint32_t measure_find(struct nearest *near)
         }
     }
     return found;
+}
+
+uint32_t measure_of(const char *key)
+{
+    for (uint32_t i = 0; i < MEASURES; i++) {
+        if (strcmp(key, measures[i].key) == 0) {
+            return i;
+        }
+    }
+    UNREACHABLE("the code names only figures that exist");
+}
+
+uint32_t measure_usual(uint32_t nth)
+{
+    static const char *const usual[] = {"elect_ms",      "last_rehome_ms", "pg_active_ms",
+                                        "commit_p50_ms", "write_p50_ms",   "write_max_ms",
+                                        "read_p50_ms",   "read_max_ms",    "stale_reads_percent",
+                                        "writes_per_s",  "catch_up_ms"};
+    static_assert(sizeof usual / sizeof usual[0] == MEASURE_USUAL, "each has a key");
+
+    ASSERT(nth < MEASURE_USUAL);
+    return measure_of(usual[nth]);
 }
 
 void measure_read(const json_t *verdict, int64_t ret[MEASURES])
@@ -98,13 +126,13 @@ static double student_t(uint32_t degrees)
     return 1.95996 + 2.37227 / degrees + 2.82250 / degrees / degrees;
 }
 
-static int64_t margin_of(const int64_t *values, uint32_t n, double mean)
+static double variance_of(const int64_t *values, uint32_t n, double mean)
 {
     double squares = 0;
     for (uint32_t i = 0; i < n; i++) {
         squares += pow((double)values[i] - mean, 2);
     }
-    return llround(student_t(n - 1) * sqrt(squares / (n - 1) / n));
+    return squares / (n - 1) / n;
 }
 
 struct measure_sum measure_sum(const int64_t *sorted, uint32_t n)
@@ -124,15 +152,46 @@ struct measure_sum measure_sum(const int64_t *sorted, uint32_t n)
 
     sum.of[MEASURE_MEAN] = (total + n / 2) / n;
     sum.of[MEASURE_MIN] = sorted[0];
-    sum.of[MEASURE_P50] = percentile_of(sorted, n, 50);
+    sum.of[MEASURE_P50] = (sorted[(n - 1) / 2] + sorted[n / 2] + 1) / 2;
     sum.of[MEASURE_P99] = percentile_of(sorted, n, 99);
     sum.of[MEASURE_P999] = sorted[n - 1 - n / 1000]; /* by nearest rank too */
     sum.of[MEASURE_MAX] = sorted[n - 1];
 
     if (n > 1) {
-        sum.margin = margin_of(sorted, n, (double)total / n);
+        sum.variance = variance_of(sorted, n, (double)total / n);
+        sum.margin = llround(student_t(n - 1) * sqrt(sum.variance));
     }
     return sum;
+}
+
+/* Welch's degrees of freedom are seldom whole. Rounding them down errs towards a wider interval. */
+static int64_t welch_margin(const struct measure_sum *a, const struct measure_sum *b)
+{
+    const double variance = a->variance + b->variance;
+    if (variance <= 0) {
+        return 0;
+    }
+
+    const double degrees =
+        pow(variance, 2) / (pow(a->variance, 2) / (a->n - 1) + pow(b->variance, 2) / (b->n - 1));
+    return llround(student_t((uint32_t)(degrees + ROUNDING)) * sqrt(variance));
+}
+
+struct measure_change measure_change(const struct measure_sum *a, const struct measure_sum *b)
+{
+    struct measure_change change = {.known = a->n > 0 && b->n > 0, .margin = MEASURE_NONE};
+    if (change.known) {
+        change.difference = b->of[MEASURE_MEAN] - a->of[MEASURE_MEAN];
+    }
+    if (a->n > 1 && b->n > 1) {
+        change.margin = welch_margin(a, b);
+    }
+    return change;
+}
+
+bool measure_is_clear(const struct measure_change *change)
+{
+    return change->margin != MEASURE_NONE && llabs(change->difference) > change->margin;
 }
 
 int64_t measure_supported(const struct measure_sum *sum, enum measure_stat stat)
@@ -160,4 +219,38 @@ const char *measure_text(int64_t value, char ret[MEASURE_TEXT_LEN])
     const double units = (double)value / MEASURE_ONE;
     snprintf(ret, MEASURE_TEXT_LEN, units < 100 ? "%.3g" : "%.0f", units);
     return ret;
+}
+
+const char *measure_change_text(const struct measure_change *change, char ret[MEASURE_TEXT_LEN])
+{
+    char amount[MEASURE_TEXT_LEN];
+    if (!change->known) {
+        return "-";
+    }
+    if (change->difference == 0) {
+        return "0";
+    }
+
+    snprintf(ret, MEASURE_TEXT_LEN, "%c%.24s", change->difference > 0 ? '+' : '-',
+             measure_text(llabs(change->difference), amount));
+    return ret;
+}
+
+json_t *measure_amount_json(int64_t amount)
+{
+    if (amount % MEASURE_ONE == 0) {
+        return json_integer(amount / MEASURE_ONE);
+    }
+    return json_real((double)amount / MEASURE_ONE);
+}
+
+json_t *measure_json(int64_t value)
+{
+    return value == MEASURE_NONE ? json_null() : measure_amount_json(value);
+}
+
+json_t *measure_interval_json(int64_t middle, int64_t margin)
+{
+    return json_pack("[f, f]", (double)(middle - margin) / MEASURE_ONE,
+                     (double)(middle + margin) / MEASURE_ONE);
 }

@@ -89,10 +89,10 @@ static bool names_a_fault(const char *name)
 bool setting_is_of_scenario(const char *name)
 {
     static const char *const keys[] = {
-        "faults", "given",        "when",        "then",           "finally",
-        "target", "trigger",      "site",        "topology",       "lookups",
-        "writes", "link_latency", "link_jitter", "raft_batch",     "raft_latency",
-        "reads",  "read",         "read_at",     "client_timeout", "servers"};
+        "faults",         "given",      "when",         "then",    "finally", "target",
+        "trigger",        "site",       "topology",     "lookups", "writes",  "link_latency",
+        "link_jitter",    "raft_batch", "raft_latency", "reads",   "read",    "read_at",
+        "client_timeout", "servers",    "clients"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (begins_with(name, keys[i])) {

@@ -2,16 +2,13 @@
 
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/files/bundled_files.h"
-#include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/site/yaml_edit.h"
 #include "cluster/study/sweep/sweep_labels.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
 
-#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #define USUAL_SEEDS 100
 #define HELP        "rehome sweep --help"
@@ -303,51 +300,12 @@ static int plan_figures(struct sweep *s)
     return OUTCOME_DONE;
 }
 
-/* -- The folder. -- */
-
-/* The path is absolute, so that the commands on the page work from any folder. */
-static int make_folder(struct sweep *s)
-{
-    char made[WORKDIR_PATH_MAX], whole[PATH_MAX];
-    const char *folder = s->ask.report;
-    if (folder != NULL) {
-        TRY(workdir_make_output(folder));
-    } else {
-        TRY(run_folder_make_in(&s->workdir, "sweeps", s->scenario->name, made));
-        folder = made;
-    }
-
-    if (realpath(folder, whole) == NULL || strlen(whole) >= sizeof s->folder) {
-        return outcome_error(OUTCOME_EXISTS, "name a folder with a shorter path in --report",
-                             "cannot use the folder %s", folder);
-    }
-    memcpy(s->folder, whole, strlen(whole) + 1);
-    return OUTCOME_DONE;
-}
-
-static int write_variants(struct sweep *s)
-{
-    char path[WORKDIR_PATH_MAX];
-    TRY(make_folder(s));
-
-    /* The results of an earlier sweep would not match the new variants. */
-    snprintf(path, sizeof path, "%s/" SWEEP_PAGE, s->folder);
-    (void)unlink(path);
-    snprintf(path, sizeof path, "%s/" SWEEP_CSV, s->folder);
-    (void)unlink(path);
-
-    snprintf(path, sizeof path, "%s/variants", s->folder);
-    TRY(workdir_make_output(path));
-    for (uint32_t i = 0; i < s->rows_n; i++) {
-        TRY(variant_write(&s->rows[i].variant, path, i + 1));
-    }
-    return OUTCOME_DONE;
-}
+/* -- Variants. -- */
 
 static int make_variants(struct sweep *s, const json_t *tree)
 {
     for (uint32_t i = 0; i < s->rows_n; i++) {
-        TRY(variant_make(&s->rows[i].variant, tree, s->experiment->formula));
+        TRY(variant_make(&s->rows[i].variant, tree, s->experiment->formula, s->compared));
     }
     return OUTCOME_DONE;
 }
@@ -393,8 +351,7 @@ static int plan(struct sweep *s, const json_t *tree)
         TRY(find_meant_warnings(s, tree));
     }
 
-    TRY(workdir_find(&s->workdir));
-    return write_variants(s);
+    return workdir_find(&s->workdir);
 }
 
 int sweep_plan(struct sweep *s)

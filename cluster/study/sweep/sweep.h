@@ -18,6 +18,10 @@
 #define SWEEP_FOLDER_LEN 900
 #define SWEEP_PAGE       "sweep.html"
 #define SWEEP_CSV        "trials.csv"
+#define SWEEP_JSON       "sweep.json"
+#define SWEEP_SUMMARY    "summary.csv"
+#define SWEEP_KEPT       "trials.json"
+#define SWEEP_VARIANTS   "variants"
 
 /* Where trials are played. */
 enum sweep_side { SWEEP_SIM, SWEEP_REAL, SWEEP_SIDES };
@@ -26,6 +30,7 @@ struct sweep_trial {
     _Atomic bool done; /* set last, because an interrupt may end its worker at any moment */
     bool intended;     /* only checks that the experiment breaks on purpose kept it from passing */
     bool unplayed;     /* its fault was never made, or one of its list was skipped */
+    bool generator_bound; /* the generator of the load was its limit */
     enum verdict verdict;
     char put_off[SWEEP_LATE_LEN]; /* if a fault came later than written */
     char why[SWEEP_WHY_LEN];      /* unless it passed */
@@ -59,7 +64,8 @@ struct sweep_ask {
     const struct backend *backend; /* NULL: the simulation alone */
     struct backend_place place;
     uint32_t real_seeds, jobs;
-    const char *report; /* NULL: a new folder below $REHOME_HOME */
+    const char *report;      /* NULL: a new folder below $REHOME_HOME */
+    const char *const *from; /* folders whose trials are taken; ends with NULL */
     bool quiet;
 };
 
@@ -86,8 +92,8 @@ struct sweep {
     uint32_t seeds[SWEEP_SIDES];
 };
 
-/* Check all that was asked, and then write the files of the variants. `s` is zero but for `ask`.
- * Prints any error. Call sweep_deinit in every case. */
+/* Check all that was asked. `s` is zero but for `ask`. Writes no file, and prints any error. Call
+ * sweep_deinit in every case. */
 MUST_CHECK int sweep_plan(struct sweep *s);
 void sweep_deinit(struct sweep *s);
 /* The word of --backend. */

@@ -103,13 +103,10 @@ static void begin_published(const struct drawing *d, const struct experiment_pub
 
 /* -- The figure against the setting. -- */
 
-/* Numbers stand to scale if they rise and have room. Returns whether a line may join the values. */
-static bool add_ticks(const struct drawing *d)
+bool sweep_charts_ticks(struct graph *g, const struct setting *axis, bool named)
 {
-    const struct setting *axis = &d->part->axes[0];
-    const bool labelled = d->part->written.labels.at_count > 0;
     double at[SETTING_VALUES_MAX] = {0};
-    bool numbers = !labelled;
+    bool numbers = !named;
     for (uint32_t i = 0; i < axis->n; i++) {
         numbers = numbers && setting_number(axis->values[i], &at[i]);
     }
@@ -122,12 +119,24 @@ static bool add_ticks(const struct drawing *d)
     }
 
     for (uint32_t i = 0; i < axis->n; i++) {
-        graph_tick(&d->graph->x, to_scale ? at[i] : i, sweep_sum_value(d->part, 0, i));
+        graph_tick(&g->x, to_scale ? at[i] : i, axis->values[i]);
     }
-    d->graph->y.linear = to_scale; /* so that a proportion is a straight line */
-    if (!labelled) {
-        text_add(d->graph->x.title, GRAPH_TEXT_LEN, "%s%s", axis->name,
+    g->y.linear = to_scale; /* so that a proportion is a straight line */
+    if (!named) {
+        text_add(g->x.title, GRAPH_TEXT_LEN, "%s%s", axis->name,
                  numbers && !to_scale ? " (not to scale)" : "");
+    }
+    return numbers;
+}
+
+static bool add_ticks(const struct drawing *d)
+{
+    const struct sweep_part *part = d->part;
+    const bool numbers =
+        sweep_charts_ticks(d->graph, &part->axes[0], part->written.labels.at_count > 0);
+
+    for (uint32_t i = 0; i < d->across; i++) {
+        snprintf(d->graph->x.ticks[i].label, GRAPH_TEXT_LEN, "%s", sweep_sum_value(part, 0, i));
     }
     return numbers;
 }
@@ -145,6 +154,11 @@ static struct measure_sum sum_at(const struct drawing *d, uint32_t line, uint32_
     const struct sweep_sample at =
         sweep_sum_sample(d->sweep, d->part, line * d->across + nth, side);
     return sweep_sum_figure(&at, d->figure);
+}
+
+static int64_t formula_at(const struct drawing *d, uint32_t line, uint32_t nth, uint32_t figure)
+{
+    return formula_shown(&d->part->rows[line * d->across + nth].variant.predicted[figure]);
 }
 
 static void add_stat(const struct drawing *d, uint32_t line, enum sweep_side side,
@@ -185,10 +199,10 @@ static void add_line(const struct drawing *d, uint32_t line, struct graph_style 
     style.shift += 2 * SHIFT;
     add_mean(d, line, SWEEP_REAL, style, "");
 
-    if (sweep_sum_has_formula(d->sweep, d->part, d->figure)) {
+    if (sweep_sum_has_formula(d->part, d->figure)) {
         graph_series(d->graph, FORMULA_STYLE, "");
         for (uint32_t i = 0; i < d->across; i++) {
-            add_value(d, i, formula_shown(&d->part->rows[line * d->across + i].variant.predicted));
+            add_value(d, i, formula_at(d, line, i, d->figure));
         }
     }
 }
@@ -218,16 +232,38 @@ static void add_stats(const struct drawing *d, struct graph_style style)
     add_line(d, 0, style, "mean, with its 95 % interval");
 }
 
+static const char *label_line(const struct drawing *d, uint32_t line, char ret[GRAPH_TEXT_LEN])
+{
+    const struct setting *second = &d->part->shown[1];
+    if (d->part->axes_n < 2) {
+        return "simulated";
+    }
+
+    ret[0] = '\0';
+    text_add(ret, GRAPH_TEXT_LEN, "%s %s", setting_short(second->name), second->values[line]);
+    return ret;
+}
+
+/* The entries of the legend that all lines share. */
+static void add_keys(const struct drawing *d)
+{
+    if (sweep_sum_has_formula(d->part, d->figure)) {
+        graph_series(d->graph, FORMULA_STYLE, "mean by the formula");
+    }
+    if (d->has_real) {
+        graph_series(d->graph, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
+                     "mean on real processes");
+    }
+}
+
 static void add_means(const struct drawing *d, struct graph_style style)
 {
     const struct setting *second = &d->part->shown[1];
     for (uint32_t line = 0; line < second->n; line++) {
-        char label[GRAPH_TEXT_LEN] = "";
-        text_add(label, sizeof label, "%s %s", setting_short(second->name), second->values[line]);
-
+        char label[GRAPH_TEXT_LEN];
         style.colour = d->first_colour + d->across + line;
         style.shift = SHIFT * (2.0 * line + 1 - second->n) / second->n;
-        add_line(d, line, style, label);
+        add_line(d, line, style, label_line(d, line, label));
     }
 }
 
@@ -246,14 +282,7 @@ void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
         add_means(&d, style);
     }
 
-    if (sweep_sum_has_formula(c->sweep, c->part, c->figure)) {
-        graph_series(ret, FORMULA_STYLE, "mean by the formula");
-    }
-    if (d.has_real) {
-        graph_series(ret, (struct graph_style){.colour = GRAPH_INK, .mark = GRAPH_RING},
-                     "mean on real processes");
-    }
-
+    add_keys(&d);
     for (uint32_t i = 0; i < d.published_n; i++) {
         const struct experiment_published *p = &c->part->written.published[i];
         begin_published(&d, p);
@@ -262,9 +291,87 @@ void sweep_charts_trend(const struct sweep_chart *c, struct graph *ret)
     }
 }
 
+/* -- A writer's wait against the rate. -- */
+
+bool sweep_charts_is_of_load(const char *setting, uint32_t figure)
+{
+    return (strcmp(setting, "writes") == 0 || strcmp(setting, "clients") == 0) &&
+           (figure == measure_of("write_p50_ms") || figure == measure_of("write_p99_ms"));
+}
+
+void sweep_charts_frame_load(struct graph *g)
+{
+    text_add(g->title, GRAPH_TEXT_LEN, " against the rate");
+    text_add(g->x.title, GRAPH_TEXT_LEN, "writes acknowledged a second");
+}
+
+static void add_at_rate(const struct drawing *d, int64_t rate, int64_t value)
+{
+    if (rate != MEASURE_NONE && value != MEASURE_NONE) {
+        graph_point(d->graph, (double)rate / MEASURE_ONE, (double)value / d->per_unit);
+    }
+}
+
+static void add_load_means(const struct drawing *d, uint32_t line, enum sweep_side side)
+{
+    for (uint32_t i = 0; i < d->across; i++) {
+        const struct sweep_sample at =
+            sweep_sum_sample(d->sweep, d->part, line * d->across + i, side);
+        add_at_rate(d, sweep_sum_figure(&at, measure_of("writes_per_s")).of[MEASURE_MEAN],
+                    sweep_sum_figure(&at, d->figure).of[MEASURE_MEAN]);
+    }
+}
+
+void sweep_charts_load(const struct sweep_chart *c, struct graph *ret)
+{
+    const struct drawing d = begin(c, ret);
+    sweep_charts_frame_load(ret);
+    add_counts(&d, 0, c->part->rows_n);
+    text_add(ret->y.title, GRAPH_TEXT_LEN, "%s", d.unit);
+
+    for (uint32_t line = 0; line < max(c->part->axes[1].n, 1u); line++) {
+        char label[GRAPH_TEXT_LEN];
+        const uint32_t colour = d.first_colour + d.across + line;
+        graph_series(ret,
+                     (struct graph_style){.colour = colour, .line = GRAPH_SOLID, .mark = GRAPH_DOT},
+                     label_line(&d, line, label));
+        add_load_means(&d, line, SWEEP_SIM);
+
+        graph_series(ret, (struct graph_style){.colour = colour, .mark = GRAPH_RING}, "");
+        add_load_means(&d, line, SWEEP_REAL);
+
+        graph_series(ret, FORMULA_STYLE, "");
+        for (uint32_t i = 0; i < d.across; i++) {
+            add_at_rate(&d, formula_at(&d, line, i, measure_of("writes_per_s")),
+                        formula_at(&d, line, i, d.figure));
+        }
+    }
+    add_keys(&d);
+}
+
 /* -- Cumulative distributions. -- */
 
-/* The shares are of all played trials, so a curve ends below 100 % if some lack the figure. */
+void sweep_charts_steps(struct graph *g, const int64_t *sorted, uint32_t n, uint32_t played,
+                        double per_unit)
+{
+    if (n > 0 && g->series[g->n - 1].style.line != GRAPH_NO_LINE) {
+        graph_point(g, (double)sorted[0] / per_unit, 0);
+    }
+
+    const uint32_t stride = n / STEPS_MAX + 1;
+    for (uint32_t i = (n + stride - 1) % stride; i < n; i += stride) {
+        graph_point(g, (double)sorted[i] / per_unit, 100.0 * (i + 1) / played);
+    }
+}
+
+void sweep_charts_frame_shares(struct graph *g)
+{
+    static const char *const shares[] = {"0 %", "25 %", "50 %", "75 %", "100 %"};
+    for (uint32_t i = 0; i < sizeof shares / sizeof shares[0]; i++) {
+        graph_tick(&g->y, 25.0 * i, shares[i]);
+    }
+}
+
 static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side side)
 {
     const struct sweep_sample at = sweep_sum_sample(d->sweep, d->part, row, side);
@@ -292,14 +399,7 @@ static void add_curve(const struct drawing *d, uint32_t row, enum sweep_side sid
     }
 
     graph_series(d->graph, style, label);
-    if (side == SWEEP_SIM && n > 0) {
-        graph_point(d->graph, (double)values[0] / d->per_unit, 0);
-    }
-
-    const uint32_t stride = n / STEPS_MAX + 1;
-    for (uint32_t i = (n + stride - 1) % stride; i < n; i += stride) {
-        graph_point(d->graph, (double)values[i] / d->per_unit, 100.0 * (i + 1) / played);
-    }
+    sweep_charts_steps(d->graph, values, n, played, d->per_unit);
     free(values);
 }
 
@@ -321,7 +421,6 @@ static void add_published_shares(const struct drawing *d)
 /* Begin a chart with a curve for each value of the first setting, and shares on its y axis. */
 static void frame_curves(const struct drawing *d, uint32_t nth)
 {
-    static const char *const shares[] = {"0 %", "25 %", "50 %", "75 %", "100 %"};
     const struct sweep_part *part = d->part;
     struct graph *g = d->graph;
 
@@ -333,10 +432,7 @@ static void frame_curves(const struct drawing *d, uint32_t nth)
                  part->shown[1].values[nth]);
     }
     add_counts(d, nth * d->across, d->across);
-
-    for (uint32_t i = 0; i < sizeof shares / sizeof shares[0]; i++) {
-        graph_tick(&g->y, 25.0 * i, shares[i]);
-    }
+    sweep_charts_frame_shares(g);
 }
 
 void sweep_charts_distribution(const struct sweep_chart *c, uint32_t nth, struct graph *ret)

@@ -30,7 +30,7 @@ static bool takes_seconds(const struct variant *v, const json_t *tree, const cha
     json_text_add(json_object_get(probe.settings, name), "s");
 
     outcome_capture(ignored, sizeof ignored);
-    const int code = variant_make(&probe, tree, EXPERIMENT_NO_FORMULA);
+    const int code = variant_make(&probe, tree, EXPERIMENT_NO_FORMULA, MEASURES);
     outcome_capture(NULL, 0);
 
     variant_deinit(&probe);

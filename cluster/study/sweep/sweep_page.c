@@ -3,51 +3,46 @@
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
+#include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/process/build_id.h"
 #include "cluster/study/sweep/sweep_charts.h"
+#include "cluster/study/sweep/sweep_frame.h"
 #include "cluster/study/sweep/sweep_sum.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
-#include "cluster/web/page/page.h"
-#include "cluster/web/page/page_style.h"
 #include "node/base/minmax.h"
 
-#include <ctype.h>
 #include <math.h>
 
-/* Embedded by the build. */
-extern const char sweep_prose_html[], sweep_style_css[];
+#define PUT       SWEEP_FRAME_PUT
+#define TABLE_END SWEEP_FRAME_TABLE_END
 
-#define PUT(out, name, ...) \
-    page_fragment_of(out, sweep_prose_html, name, (const char *const[]){__VA_ARGS__})
-#define TABLE_END "</tbody></table></div>"
+/* The page, and its charts by the names of their files. */
+struct writing {
+    FILE *out;
+    json_t *charts;
+};
 
 /* -- Charts. -- */
 
-/* The link holds the picture once more, so that saving it needs neither a script nor a file. */
-static void put_chart(FILE *out, const struct sweep_chart *c, struct graph *g, uint32_t number)
+/* With two settings, `nth` tells the charts of one kind apart. */
+static void put_chart(struct writing w, const struct sweep_chart *c, struct graph *g,
+                      const char *kind, const uint32_t *nth_or_null)
 {
-    char *svg = NULL;
-    size_t length = 0;
-    FILE *picture = memory_text(&svg, &length);
-    graph_write(g, GRAPH_WIDE, picture);
-    memory_text_end(picture);
-
-    PUT(out, "narrow-chart", g->title, g->subtitle);
-    graph_write(g, GRAPH_NARROW, out);
-    graph_deinit(g);
-
-    fprintf(out, "</div>%s<figcaption><a download=\"%s-%d-%s-%u.svg\" href=\"data:image/svg+xml,",
-            svg, c->sweep->scenario->name, (int)(c->part - c->sweep->parts) + 1,
-            measure_at(c->figure)->key, number);
-    for (size_t i = 0; i < length; i++) {
-        const unsigned char byte = (unsigned char)svg[i];
-        fprintf(out, isalnum(byte) || byte == '.' || byte == '-' ? "%c" : "%%%02X", byte);
+    char file[GRAPH_TEXT_LEN] = "";
+    text_add(file, sizeof file, "%s-%d-%s%s", c->sweep->scenario->name,
+             (int)(c->part - c->sweep->parts) + 1, measure_at(c->figure)->key, kind);
+    if (nth_or_null != NULL && c->part->axes_n > 1) {
+        text_add(file, sizeof file, "-%u", *nth_or_null + 1);
     }
-    fputs("\">Save as SVG</a></figcaption></figure>", out);
+    text_add(file, sizeof file, ".svg");
+
+    char *svg = sweep_frame_chart(w.out, g, file);
+    json_object_set_new(w.charts, file, json_text_of(svg));
     free(svg);
 }
 
-static void put_distributions(FILE *out, const struct sweep_chart *c)
+static void put_distributions(struct writing w, const struct sweep_chart *c)
 {
     const uint32_t across = max(c->part->axes[0].n, 1u);
     struct graph g;
@@ -55,40 +50,43 @@ static void put_distributions(FILE *out, const struct sweep_chart *c)
     for (uint32_t i = 0; i < max(c->part->axes[1].n, 1u); i++) {
         if (!sweep_sum_is_zero(c->sweep, c->part, c->figure, i * across, across)) {
             sweep_charts_distribution(c, i, &g);
-            put_chart(out, c, &g, i + 1);
+            put_chart(w, c, &g, "-distribution", &i);
         }
     }
 }
 
-static void put_freshness(FILE *out, const struct sweep_chart *c)
+static void put_freshness(struct writing w, const struct sweep_chart *c)
 {
-    const uint32_t n = max(c->part->axes[1].n, 1u);
     struct graph g;
-    for (uint32_t i = 0; i < n; i++) {
+    for (uint32_t i = 0; i < max(c->part->axes[1].n, 1u); i++) {
         if (sweep_charts_freshness(c, i, &g)) {
-            put_chart(out, c, &g, n + i + 1);
+            put_chart(w, c, &g, "-freshness", &i);
         }
     }
 }
 
-static void put_charts(FILE *out, const struct sweep *s, const struct sweep_part *part)
+static void put_charts(struct writing w, const struct sweep *s, const struct sweep_part *part)
 {
-    fputs("<div class=charts>", out);
+    fputs("<div class=charts>", w.out);
     for (uint32_t i = 0; i < s->figures_n; i++) {
         const struct sweep_chart c = {s, part, s->figures[i]};
-        if (strcmp(measure_at(c.figure)->key, "stale_reads_percent") == 0) {
-            put_freshness(out, &c);
+        struct graph g;
+        if (sweep_charts_is_of_load(part->axes[0].name, c.figure)) {
+            sweep_charts_load(&c, &g);
+            put_chart(w, &c, &g, "-by-rate", NULL);
+        }
+        if (c.figure == measure_of("stale_reads_percent")) {
+            put_freshness(w, &c);
         }
         if (part->axes_n < 2) {
-            put_distributions(out, &c);
+            put_distributions(w, &c);
         }
         if (part->axes_n > 0 && !sweep_sum_is_zero(s, part, c.figure, 0, part->rows_n)) {
-            struct graph g;
             sweep_charts_trend(&c, &g);
-            put_chart(out, &c, &g, 0);
+            put_chart(w, &c, &g, "", NULL);
         }
     }
-    fputs("</div>", out);
+    fputs("</div>", w.out);
 }
 
 /* -- Tables. -- */
@@ -127,7 +125,7 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
     }
     if (formula) {
         fprintf(out, "<td class=n>%s",
-                measure_text(formula_shown(&at->row->variant.predicted), text));
+                measure_text(formula_shown(&at->row->variant.predicted[figure]), text));
     }
 
     fprintf(out, "<td class=n>%u", at->trials);
@@ -139,26 +137,14 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
     fputs("</tr>", out);
 }
 
-/* On a narrow screen, a name such as election_spread may break only between its words. */
-static void put_name(FILE *out, const char *name)
-{
-    while (*name != '\0') {
-        const size_t length = strcspn(name + 1, "._") + 1;
-        page_printf(out, "%.*s", (int)length, name);
-        name += length;
-        fputs(*name != '\0' ? "<wbr>" : "", out);
-    }
-}
-
 static void put_table(FILE *out, const struct sweep *s, const struct sweep_part *part,
                       uint32_t figure)
 {
-    const bool formula = sweep_sum_has_formula(s, part, figure);
+    const bool formula = sweep_sum_has_formula(part, figure);
     PUT(out, "table", measure_at(figure)->title, measure_at(figure)->key);
     for (uint32_t i = 0; i < part->axes_n; i++) {
         const bool labelled = i == 0 && part->written.labels.at_count > 0;
-        fputs("<th class=setting>", out);
-        put_name(out, labelled ? "setting" : setting_short(part->axes[i].name));
+        sweep_frame_setting(out, labelled ? "setting" : setting_short(part->axes[i].name));
     }
 
     fputs(s->ask.backend != NULL ? "<th>backend" : "", out);
@@ -208,7 +194,7 @@ static void put_fixed(FILE *out, const struct sweep_part *part)
 {
     const char *name = NULL;
     json_t *value = NULL;
-    fputs("<h3>Held fixed</h3><div class=fixed>", out);
+    PUT(out, "held", NULL);
 
     json_object_foreach(part->rows[0].variant.conditions, name, value)
     {
@@ -221,7 +207,7 @@ static void put_fixed(FILE *out, const struct sweep_part *part)
             PUT(out, "fixed", name, json_string_value(value));
         }
     }
-    fputs("</div>", out);
+    fputs("</div></details>", out);
 }
 
 static void put_warnings(FILE *out, const struct sweep_part *part)
@@ -264,8 +250,22 @@ static void put_trials(FILE *out, const struct sweep *s, const struct sweep_part
     fputs(TABLE_END "</details>", out);
 }
 
-static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *part)
+/* What the trials gave, and then the experiment's explanation of it. */
+static void put_conclusion(FILE *out, const struct sweep *s, const struct sweep_part *part)
 {
+    fputs("<ul class=found>", out);
+    for (uint32_t i = 0; i < s->figures_n; i++) {
+        char range[SWEEP_SUM_LABEL_LEN];
+        PUT(out, "found", measure_at(s->figures[i])->title,
+            sweep_sum_range(s, part, s->figures[i], range));
+    }
+    fputs("</ul>", out);
+    PUT(out, "text", part->written.text);
+}
+
+static void put_part(struct writing w, const struct sweep *s, const struct sweep_part *part)
+{
+    FILE *out = w.out;
     fputs("<section class=long>", out);
     if (part->written.title[0] != '\0') {
         PUT(out, "heading", part->written.title);
@@ -276,8 +276,8 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
         PUT(out, "doubt", "Not as written", late->put_off);
     }
 
-    put_charts(out, s, part);
-    PUT(out, "text", part->written.text);
+    put_conclusion(out, s, part);
+    put_charts(w, s, part);
 
     for (uint32_t i = 0; i < s->figures_n; i++) {
         if (sweep_sum_omits_table(s, part, s->figures[i])) {
@@ -292,7 +292,7 @@ static void put_part(FILE *out, const struct sweep *s, const struct sweep_part *
         /* With two settings there are too many distributions to show them unasked. */
         if (part->axes_n == 2 && !sweep_sum_is_zero(s, part, s->figures[i], 0, part->rows_n)) {
             fputs("<details><summary>The distributions</summary><div class=charts>", out);
-            put_distributions(out, &(struct sweep_chart){s, part, s->figures[i]});
+            put_distributions(w, &(struct sweep_chart){s, part, s->figures[i]});
             fputs("</div></details>", out);
         }
     }
@@ -375,20 +375,15 @@ static void put_method(FILE *out, const struct sweep *s)
     char seeds[64];
     snprintf(seeds, sizeof seeds, "%llu..%llu", (unsigned long long)s->ask.first_seed,
              (unsigned long long)s->ask.first_seed + s->seeds[SWEEP_SIM] - 1);
-    PUT(out, "method", seeds);
+    PUT(out, "method", seeds, build_id_text());
     put_scenario(out, first);
     PUT(out, "end", NULL);
 }
 
-void sweep_page_write(FILE *out, const struct sweep *s)
+void sweep_page_write(FILE *out, const struct sweep *s, json_t *charts)
 {
     char tally[SWEEP_SUM_LABEL_LEN];
-    page_fragment(out, "head");
-    page_text(out, s->scenario->title);
-    fputs("</title>", out);
-    page_style_write(out);
-    fprintf(out, "<style>%s</style>", sweep_style_css);
-
+    sweep_frame_head(out, s->scenario->title);
     PUT(out, "top", s->scenario->name, s->scenario->title, check_verdict_text(sweep_sum_verdict(s)),
         sweep_sum_tally(s, tally));
     for (void *at = json_object_iter(s->doubts); at != NULL;
@@ -396,7 +391,7 @@ void sweep_page_write(FILE *out, const struct sweep *s)
         PUT(out, "doubt", "Warning", json_object_iter_key(at));
     }
     for (uint32_t i = 0; i < s->parts_n; i++) {
-        put_part(out, s, &s->parts[i]);
+        put_part((struct writing){out, charts}, s, &s->parts[i]);
     }
     put_method(out, s);
 }

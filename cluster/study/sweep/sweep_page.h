@@ -4,6 +4,7 @@
 
 #include "cluster/study/sweep/sweep.h"
 
-void sweep_page_write(FILE *out, const struct sweep *s);
+/* Adds each chart to the object `charts`: the text of an SVG file, under that file's name. */
+void sweep_page_write(FILE *out, const struct sweep *s, json_t *charts);
 
 #endif

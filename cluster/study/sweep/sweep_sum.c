@@ -170,11 +170,11 @@ bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part,
     return figure != s->figures[0] && sweep_sum_is_zero(s, part, figure, 0, part->rows_n);
 }
 
-bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure)
+bool sweep_sum_has_formula(const struct sweep_part *part, uint32_t figure)
 {
     for (uint32_t i = 0; i < part->rows_n; i++) {
-        if (formula_shown(&part->rows[i].variant.predicted) != MEASURE_NONE) {
-            return figure == s->compared;
+        if (formula_shown(&part->rows[i].variant.predicted[figure]) != MEASURE_NONE) {
+            return true;
         }
     }
     return false;
@@ -243,18 +243,14 @@ static bool occurs(const struct sweep *s, uint32_t figure)
 
 void sweep_sum_choose_figures(struct sweep *s)
 {
-    static const char *const usual[] = {"elect_ms",      "last_rehome_ms", "pg_active_ms",
-                                        "commit_p50_ms", "write_p50_ms",   "write_max_ms",
-                                        "read_p50_ms",   "read_max_ms",    "stale_reads_percent"};
     if (s->figures_n > 0) {
         return;
     }
 
     /* That no trial elected anybody may be why they did not pass, so it is shown. */
     const bool troubled = sweep_sum_all(s).problem != NULL;
-    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++) {
-        struct nearest near = nearest_to(usual[i]);
-        const uint32_t figure = measure_find(&near);
+    for (uint32_t i = 0; i < MEASURE_USUAL; i++) {
+        const uint32_t figure = measure_usual(i);
         if (occurs(s, figure) || (i == 0 && troubled)) {
             s->figures[s->figures_n++] = figure;
         }
@@ -318,6 +314,42 @@ const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]
     }
     if (all.put_off > 0) {
         text_add(ret, SWEEP_SUM_LABEL_LEN, "; in %u a fault was put off", all.put_off);
+    }
+    return ret;
+}
+
+const char *sweep_sum_range(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
+                            char ret[SWEEP_SUM_LABEL_LEN])
+{
+    struct sweep_sample ends[2] = {0};
+    int64_t means[2] = {INT64_MAX, MEASURE_NONE};
+    for (uint32_t row = 0; row < part->rows_n; row++) {
+        const struct sweep_sample at = sweep_sum_sample(s, part, row, SWEEP_SIM);
+        const int64_t mean = sweep_sum_figure(&at, figure).of[MEASURE_MEAN];
+        if (mean != MEASURE_NONE && mean < means[0]) {
+            means[0] = mean;
+            ends[0] = at;
+        }
+        if (mean > means[1]) {
+            means[1] = mean;
+            ends[1] = at;
+        }
+    }
+
+    ret[0] = '\0';
+    if (means[1] == MEASURE_NONE) {
+        return "no trial has this figure";
+    }
+
+    char text[MEASURE_TEXT_LEN], label[SWEEP_SUM_LABEL_LEN];
+    const char *unit = measure_at(figure)->unit;
+    const bool differ = means[0] != means[1];
+    for (size_t i = 0; i < (differ ? 2u : 1u); i++) {
+        text_add(ret, SWEEP_SUM_LABEL_LEN, "%s%s%s%s", i == 0 ? "on average " : ", and up to ",
+                 measure_text(means[i], text), unit[0] != '\0' ? " " : "", unit);
+        if (differ) {
+            text_add(ret, SWEEP_SUM_LABEL_LEN, " (%s)", sweep_sum_label(&ends[i], label));
+        }
     }
     return ret;
 }

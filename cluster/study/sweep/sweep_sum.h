@@ -51,7 +51,7 @@ bool sweep_sum_is_zero(const struct sweep *s, const struct sweep_part *part, uin
  * table always stays, because it counts the trials. */
 bool sweep_sum_omits_table(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
 /* Whether the formula predicts that figure for some row of the part. */
-bool sweep_sum_has_formula(const struct sweep *s, const struct sweep_part *part, uint32_t figure);
+bool sweep_sum_has_formula(const struct sweep_part *part, uint32_t figure);
 
 /* Only the counts of a part's samples together, or of all. */
 struct sweep_sample sweep_sum_part(const struct sweep *s, const struct sweep_part *part);
@@ -68,6 +68,10 @@ const char *sweep_sum_value(const struct sweep_part *part, uint32_t axis, uint32
 const char *sweep_sum_label(const struct sweep_sample *sample, char ret[SWEEP_SUM_LABEL_LEN]);
 /* "1200 trials: 1150 passed, 50 failed" */
 const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]);
+/* The lowest and the highest simulated mean of a part: "on average 181 ms (voters 7), and up to
+ * 228 ms (voters 3)". */
+const char *sweep_sum_range(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
+                            char ret[SWEEP_SUM_LABEL_LEN]);
 /* The command that shows a trial in the browser. */
 const char *sweep_sum_command(const struct sweep_sample *sample, const struct sweep_trial *t,
                               char ret[ADVICE_MAX]);

@@ -126,7 +126,8 @@ static void add_row(struct table *table, const struct sweep_sample *at, uint32_t
         table_cell(table, "%s", measure_text(measure_supported(&sum, stat), text));
     }
     if (has.formula) {
-        table_cell(table, "%s", measure_text(formula_shown(&at->row->variant.predicted), text));
+        table_cell(table, "%s",
+                   measure_text(formula_shown(&at->row->variant.predicted[figure]), text));
     }
 }
 
@@ -134,7 +135,7 @@ static void print_table(const struct sweep *s, const struct sweep_part *part, ui
 {
     const struct sweep_sample all = sweep_sum_part(s, part);
     const struct extras has = {all.unplayed > 0, all.put_off > 0,
-                               sweep_sum_has_formula(s, part, figure)};
+                               sweep_sum_has_formula(part, figure)};
 
     struct table *table = table_of(s, part, has);
     for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {

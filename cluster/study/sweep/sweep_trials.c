@@ -34,7 +34,7 @@ struct queue {
 struct player {
     struct sweep *sweep;
     enum sweep_side side;
-    uint32_t n;
+    uint32_t all, n; /* the trials of the side, and those of them that this command plays */
     struct queue *queue;
     int64_t began_us, shown_us, round_until_us;
 };
@@ -115,6 +115,8 @@ static void finish(const struct player *p, struct sweep_trial *t, enum verdict v
     t->verdict = verdict;
     t->unplayed = figures == NULL || json_is_true(json_object_get(figures, "unplayed"));
     snprintf(t->put_off, sizeof t->put_off, "%s", json_text_at(figures, "put_off"));
+    t->generator_bound =
+        json_is_true(json_object_get(json_object_get(figures, "replication"), "generator_bound"));
     measure_read(figures, t->figures);
     measure_read_ages(figures, t->ages);
     t->done = true;
@@ -203,19 +205,38 @@ static int play_real(const struct player *p, uint32_t index)
 
 /* -- All trials. -- */
 
+static uint32_t count_missing(const struct sweep *s, enum sweep_side side)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->rows_n * s->seeds[side]; i++) {
+        n += !s->trials[side][i].done;
+    }
+    return n;
+}
+
 static void work(void *player, uint64_t worker, void *)
 {
     const struct player *p = player;
+    const struct sweep_trial *trials = p->sweep->trials[SWEEP_SIM];
     sim_pages_recycle();
 
-    do {
-        const uint32_t index = p->queue->next++;
-        if (index >= p->n) {
-            return;
+    /* The worker before this one may have been killed from outside, in the middle of a trial. */
+    const uint32_t last = p->queue->playing[worker];
+    if (last != 0 && !trials[last - 1].done) {
+        simulate(p, last - 1);
+    }
+
+    for (uint32_t index = p->queue->next++; index < p->all; index = p->queue->next++) {
+        if (trials[index].done) {
+            continue;
         }
+
         p->queue->playing[worker] = index + 1;
         simulate(p, index);
-    } while (tick_now_us() < p->round_until_us);
+        if (tick_now_us() >= p->round_until_us) {
+            return;
+        }
+    }
 }
 
 static void on_worker_end(void *player, uint64_t worker, const void *result, const char *message)
@@ -249,10 +270,12 @@ static int play_all_simulated(struct player *p)
                                     .result_size = 1,
                                     .run = work,
                                     .done = on_worker_end,
-                                    .stop = on_poll};
+                                    .stop = on_poll,
+                                    .repeats = true};
 
     bool going = true;
-    while (going && p->queue->next < p->n) {
+    while (going && count_missing(p->sweep, SWEEP_SIM) > 0) {
+        p->queue->next = 0; /* a killed worker may have drawn a trial, and not yet noted that */
         p->round_until_us = tick_now_us() + ROUND_US;
         going = pool_run(&round);
     }
@@ -261,34 +284,36 @@ static int play_all_simulated(struct player *p)
     if (tick_interrupted()) {
         return OUTCOME_INTERRUPTED;
     }
-    if (!going) {
-        return outcome_error(OUTCOME_IO, "use fewer --jobs",
-                             "cannot start a process for the trials");
-    }
-    return OUTCOME_DONE;
+    return going ? OUTCOME_DONE : pool_error();
 }
 
 static int play_all_real(struct player *p)
 {
-    for (uint32_t i = 0; i < p->n; i++) {
+    for (uint32_t i = 0; i < p->all; i++) {
         if (tick_interrupted()) {
             return OUTCOME_INTERRUPTED;
         }
-        TRY(play_real(p, i));
-        show_progress(p);
+        if (!p->sweep->trials[SWEEP_REAL][i].done) {
+            TRY(play_real(p, i));
+            show_progress(p);
+        }
     }
     return OUTCOME_DONE;
 }
 
 static int play_side(struct sweep *s, enum sweep_side side)
 {
-    struct player p = {.sweep = s, .side = side, .n = s->seeds[side] * s->rows_n};
+    struct player p = {.sweep = s, .side = side, .all = s->seeds[side] * s->rows_n};
+    const char *where = side == SWEEP_SIM ? "in virtual time" : "on real processes";
+    p.n = count_missing(s, side);
+    if (p.n < p.all && !s->ask.quiet) {
+        outcome_progress("--from has %u of the %u trials %s", p.all - p.n, p.all, where);
+    }
     if (p.n == 0) {
         return OUTCOME_DONE;
     }
     if (!s->ask.quiet) {
-        outcome_progress("%u %s %s", p.n, p.n == 1 ? "trial" : "trials",
-                         side == SWEEP_SIM ? "in virtual time" : "on real processes");
+        outcome_progress("%u %s %s", p.n, p.n == 1 ? "trial" : "trials", where);
     }
 
     const size_t size = sizeof *p.queue + s->ask.jobs * sizeof p.queue->playing[0];
@@ -305,11 +330,14 @@ static size_t bytes_of(const struct sweep *s)
     return sizeof(struct sweep_trial) * s->rows_n * (s->seeds[SWEEP_SIM] + s->seeds[SWEEP_REAL]);
 }
 
-int sweep_trials_play(struct sweep *s)
+void sweep_trials_new(struct sweep *s)
 {
     s->trials[SWEEP_SIM] = share(bytes_of(s));
     s->trials[SWEEP_REAL] = s->trials[SWEEP_SIM] + (size_t)s->rows_n * s->seeds[SWEEP_SIM];
+}
 
+int sweep_trials_play(struct sweep *s)
+{
     tick_catch_interrupts();
     TRY(play_side(s, SWEEP_SIM));
     return play_side(s, SWEEP_REAL);
@@ -338,7 +366,7 @@ static bool can_play(const struct scenario *s, const struct backend *backend)
 int sweep_trials_check(const struct sweep *s)
 {
     const struct backend *backend = s->ask.backend;
-    if (backend == NULL) {
+    if (backend == NULL || count_missing(s, SWEEP_REAL) == 0) {
         return OUTCOME_DONE;
     }
 

@@ -7,8 +7,10 @@
 
 /* Whether the real backend, if there is one, can play all rows. Prints any error. */
 MUST_CHECK int sweep_trials_check(const struct sweep *s);
-/* Returns OUTCOME_DONE if all were played, whatever their verdicts. Otherwise it prints why not,
- * and `s->trials` has those that are done. Release them with sweep_trials_free. */
+/* Make room for the trials of a planned sweep. Release it with sweep_trials_free. */
+void sweep_trials_new(struct sweep *s);
+/* Play those that are not done. Returns OUTCOME_DONE if all were played, whatever their verdicts.
+ * Otherwise it prints why not, and `s->trials` has those that are done. */
 MUST_CHECK int sweep_trials_play(struct sweep *s);
 void sweep_trials_free(struct sweep *s);
 

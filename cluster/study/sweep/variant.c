@@ -13,6 +13,7 @@
 #include "cluster/study/sweep/setting.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/text.h"
+#include "node/base/checksum.h"
 #include "node/base/design.h"
 #include "node/base/members.h"
 #include "node/config/topology_file.h"
@@ -311,7 +312,20 @@ static void describe(struct variant *v, const struct scenario *s, const struct t
     }
 }
 
-int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula)
+static uint64_t hash_of(const struct variant *v)
+{
+    json_t *tree = json_copy(v->scenario_tree);
+    json_object_del(tree, "topology");
+    char *text = text_of(tree);
+    json_decref(tree);
+
+    const uint64_t sum = checksum_bytes(CHECKSUM_BEGIN, text, strlen(text));
+    free(text);
+    return checksum_bytes(sum, v->topology_text, strlen(v->topology_text));
+}
+
+int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula,
+                 uint32_t compared)
 {
     struct scenario *s = NULL;
     v->scenario_tree = json_deep_copy(tree);
@@ -323,7 +337,8 @@ int variant_make(struct variant *v, const json_t *tree, enum experiment_formula 
     const int code = edit_topology(v, tree, s, t);
     if (code == OUTCOME_DONE) {
         describe(v, s, t);
-        v->predicted = formula_predict(formula, s, t);
+        v->hash = hash_of(v);
+        formula_predict(formula, compared, s, t, v->predicted);
     }
 
     topology_deinit(t);

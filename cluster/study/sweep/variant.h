@@ -13,7 +13,8 @@ struct variant {
     char *short_timers; /* why the timers do not fit the network; "": they do */
     json_t *in_force;   /* the settings of the topology, as the processes understand them */
     bool is_exercise;   /* its file has no topology */
-    struct formula predicted;
+    uint64_t hash;      /* of all that it plays, without the paths of this machine */
+    struct formula predicted[MEASURES];
     const struct scenario *scenario; /* after variant_write */
 
     /* The remaining fields are private. */
@@ -23,8 +24,9 @@ struct variant {
 };
 
 /* Apply the settings to a copy of the tree of a valid scenario, and check the result. Writes no
- * file. Prints any error. */
-MUST_CHECK int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula);
+ * file. `formula` and `compared` are those of formula_predict. Prints any error. */
+MUST_CHECK int variant_make(struct variant *v, const json_t *tree, enum experiment_formula formula,
+                            uint32_t compared);
 /* Write NUMBER.yaml and NUMBER-topology.yaml, and open the scenario. Prints any error. */
 MUST_CHECK int variant_write(struct variant *v, const char *folder, uint32_t number);
 void variant_deinit(struct variant *v);

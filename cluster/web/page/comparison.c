@@ -3,6 +3,7 @@
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/judgement/words/summary.h"
 #include "cluster/judge/store/run_settings.h"
+#include "cluster/judge/text/json_text.h"
 #include "cluster/web/page/page.h"
 #include "cluster/web/page/page_style.h"
 #include "cluster/web/page/plot.h"
@@ -13,6 +14,8 @@
 #include <string.h>
 
 #define CURVE_HEIGHT    110
+#define NAMED_MAX       ((size_t)5) /* settings in a note */
+#define UNRECORDED      "a release before 2.1.0"
 #define CLOSE_UP_MIN_US INT64_C(200000)
 
 static const char *const strokes[2] = {"stroke:var(--n0)", "stroke:var(--n3);stroke-dasharray:5 2"};
@@ -32,21 +35,12 @@ static void write_summary(FILE *f, const struct judged *j, const char *name, int
     fputs("</section>", f);
 }
 
-/* Write a row if the values differ. `*rows` counts them, and the first begins the table. */
-static void setting_row(FILE *f, uint32_t *rows, const char *name, const char *a, const char *b)
+static void add_setting(json_t *settings, const char *name, const char *a, const char *b)
 {
-    if (strcmp(a, b) == 0) {
-        return;
+    if (strcmp(a, b) != 0) {
+        json_object_set_new(settings, name,
+                            json_pack("{s:o, s:o}", "a", json_text_of(a), "b", json_text_of(b)));
     }
-    if ((*rows)++ == 0) {
-        page_fragment(f, "against-settings");
-    }
-
-    fprintf(f, "<tr><td>%s<td>", name);
-    page_text(f, a);
-    fputs("<td>", f);
-    page_text(f, b);
-    fputs("</tr>", f);
 }
 
 static const char *text_at(const json_t *settings, size_t i, const char *key)
@@ -79,30 +73,94 @@ static const char *delay_of(const struct judged *j, const char *key)
     return text != NULL && text[0] != '\0' ? text : "none";
 }
 
-static void settings(FILE *f, const struct judged *a, const struct judged *b)
+json_t *comparison_settings(const struct judged *const runs[2])
 {
+    const struct judged *a = runs[0], *b = runs[1];
     char a_fault[FAULT_WORDS_LEN], b_fault[FAULT_WORDS_LEN];
-    uint32_t rows = 0;
-    fputs("<section><h2>Settings that differ</h2>", f);
-    setting_row(f, &rows, "scenario", a->scenario, b->scenario);
-    setting_row(f, &rows, "first fault", first_fault(a, a_fault), first_fault(b, b_fault));
-    setting_row(f, &rows, "processes", processes_of(a), processes_of(b));
-    setting_row(f, &rows, "link_latency", delay_of(a, "link_latency"), delay_of(b, "link_latency"));
-    setting_row(f, &rows, "link_jitter", delay_of(a, "link_jitter"), delay_of(b, "link_jitter"));
+    json_t *all = json_object();
+    add_setting(all, "scenario", a->scenario, b->scenario);
+    add_setting(all, "first fault", first_fault(a, a_fault), first_fault(b, b_fault));
+    add_setting(all, "processes", processes_of(a), processes_of(b));
+    add_setting(all, "link_latency", delay_of(a, "link_latency"), delay_of(b, "link_latency"));
+    add_setting(all, "link_jitter", delay_of(a, "link_jitter"), delay_of(b, "link_jitter"));
 
     json_t *x = run_settings_of(a->run.history.topology);
     json_t *y = run_settings_of(b->run.history.topology);
     for (size_t i = 0; i < json_array_size(x); i++) {
-        setting_row(f, &rows, text_at(x, i, "name"), text_at(x, i, "value"),
-                    text_at(y, i, "value"));
+        add_setting(all, text_at(x, i, "name"), text_at(x, i, "value"), text_at(y, i, "value"));
     }
     json_decref(x);
     json_decref(y);
+    return all;
+}
 
-    fputs(rows > 0 ? "</tbody></table></div>"
-                   : "<p>The sites have the same timers, policies, traffic and size.</p>",
-          f);
+static json_t *builds_note(const char *a, const char *b)
+{
+    if (a == NULL && b == NULL) {
+        return json_string("The builds are unknown: releases before 2.1.0 did not record them.");
+    }
+
+    json_t *note = json_string("");
+    if (a != NULL && b != NULL && strcmp(a, b) == 0) {
+        json_text_add(note, "A and B are of the same build, %s.", a);
+    } else {
+        json_text_add(note, "The builds differ: A is of %s, and B of %s.",
+                      a != NULL ? a : UNRECORDED, b != NULL ? b : UNRECORDED);
+    }
+    return note;
+}
+
+static json_t *settings_note(json_t *settings)
+{
+    const size_t n = json_object_size(settings);
+    if (n == 0) {
+        return json_string("Their settings are the same.");
+    }
+
+    json_t *note = json_string("The settings differ: ");
+    void *at = json_object_iter(settings);
+    for (size_t i = 0; i < min(n, NAMED_MAX); i++, at = json_object_iter_next(settings, at)) {
+        json_text_add(note, "%s%s", i > 0 ? ", " : "", json_object_iter_key(at));
+    }
+    if (n > NAMED_MAX) {
+        json_text_add(note, ", and %zu more", n - NAMED_MAX);
+    }
+    json_text_add(note, ".");
+    return note;
+}
+
+json_t *comparison_notes(const char *const builds[2], json_t *settings)
+{
+    return json_pack("[o, o]", builds_note(builds[0], builds[1]), settings_note(settings));
+}
+
+static void settings(FILE *f, const struct judged *const runs[2])
+{
+    json_t *all = comparison_settings(runs);
+    json_t *builds = builds_note(judged_build(runs[0]), judged_build(runs[1]));
+    fputs("<section><h2>Builds and settings</h2><p>", f);
+    page_text(f, json_string_value(builds));
+    fputs("</p>", f);
+    json_decref(builds);
+
+    if (json_object_size(all) == 0) {
+        fputs("<p>The sites have the same timers, policies, traffic and size.</p>", f);
+    } else {
+        const char *name = NULL;
+        json_t *values = NULL;
+        page_fragment(f, "against-settings");
+        json_object_foreach(all, name, values)
+        {
+            fprintf(f, "<tr><td>%s<td>", name);
+            page_text(f, json_text_at(values, "a"));
+            fputs("<td>", f);
+            page_text(f, json_text_at(values, "b"));
+            fputs("</tr>", f);
+        }
+        fputs("</tbody></table></div>", f);
+    }
     fputs("</section>", f);
+    json_decref(all);
 }
 
 static const char *sign_of(int64_t difference)
@@ -249,7 +307,7 @@ void comparison_write(FILE *f, const struct judged *const runs[2], const char *c
         whole = max(whole, length);
     }
 
-    settings(f, runs[0], runs[1]);
+    settings(f, runs);
     overlay(f, runs, "The failover", 2 * steady);
     figures(f, runs[0], runs[1]);
     overlay(f, runs, "To the end", whole);
