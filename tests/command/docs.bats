@@ -103,6 +103,11 @@ page() {
 }
 
 # bats test_tags=pages
+@test "the guide to load and experiments works as shown" {
+    page docs/experiments.md
+}
+
+# bats test_tags=pages
 @test "the guide to your own site works as shown" {
     page docs/site.md docs/reference/import.md
 }
@@ -140,7 +145,7 @@ page() {
 # bats test_tags=pages
 @test "the commands on all other pages work as shown" {
     others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' |
-        grep -vE '^docs/(vagrant|chaos|replication|site|sip|reference/(faults|impact))\.md$' | sort)
+        grep -vE '^docs/(vagrant|chaos|replication|experiments|site|sip|reference/(faults|impact))\.md$' | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others
