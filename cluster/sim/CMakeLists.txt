@@ -66,6 +66,7 @@ rehome_library(sim
         sim_net_flight.c
         sim_net_resend.c
         sim_proc.c
+        sim_proc_pending.c
         sim_proc_trace.c
         sim_proc_wipe.c
         sim_proc_world.c

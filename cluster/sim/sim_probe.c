@@ -1,10 +1,11 @@
 #include "cluster/sim/sim_probe.h"
 
 #include "node/base/design.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 #include "node/base/proc_set.h"
 
-#include <string.h>
+#include <stdlib.h>
 
 /* The probe's request ids start far above those of other operator clients. */
 #define FIRST_QUESTION (UINT64_C(1) << 48)
@@ -13,7 +14,25 @@ static void send_to(void *context, enum link link, struct proc_id peer, const st
 {
     struct sim_probe *l = context;
     ASSERT(link == LINK_OPERATOR);
-    sim_proc_ask(l->config.procs[peer.v], msg);
+    if (msg->kind != MSG_OP_COMMAND || !workload_plan_has_load(&l->workload.plan)) {
+        sim_proc_ask(l->config.procs[peer.v], msg);
+        return;
+    }
+
+    struct sim_probe_frame *f = &l->frames[peer.v];
+    f->at = memory_grow(f->at, f->n, &f->room, sizeof *f->at);
+    f->at[f->n++] = msg->op_command;
+}
+
+static void send_frames(struct sim_probe *l)
+{
+    for (size_t v = 1; v <= NODES_MAX; v++) {
+        struct sim_probe_frame *f = &l->frames[v];
+        if (f->n > 0) {
+            sim_proc_order_all(l->config.procs[v], f->at, f->n);
+            f->n = 0;
+        }
+    }
 }
 
 /* Nothing to do: every living node counts as connected. */
@@ -34,6 +53,14 @@ void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config)
     probe_init(&l->probe, config->topology, &l->world);
     l->probe.questions = FIRST_QUESTION;
     workload_init(&l->workload, config->topology, &l->world);
+}
+
+void sim_probe_deinit(struct sim_probe *l)
+{
+    free(l->answers);
+    for (size_t v = 1; v <= NODES_MAX; v++) {
+        free(l->frames[v].at);
+    }
 }
 
 static void update_links(struct sim_probe *l)
@@ -107,6 +134,7 @@ static void on_workload_due(void *self, void *, uint64_t)
 
     update_workload_links(l);
     workload_tick(&l->workload, now_of(l));
+    send_frames(l);
     set_timer(l);
 }
 
@@ -123,7 +151,7 @@ void sim_probe_faulted(struct sim_probe *l)
 void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
 {
     update_workload_links(l);
-    if (plan.rate + plan.reads > 0) {
+    if (!workload_plan_is_empty(&plan)) {
         workload_begin(&l->workload, now_of(l), plan);
     } else {
         workload_end(&l->workload, now_of(l));
@@ -134,12 +162,14 @@ void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
 static void on_answer_due(void *self, void *, uint64_t)
 {
     struct sim_probe *l = self;
-    const struct sim_probe_answer first = l->answers[0];
-
-    memmove(&l->answers[0], &l->answers[1], --l->answers_n * sizeof first);
+    const struct sim_probe_answer first = l->answers[l->answers_first++];
+    if (l->answers_first == l->answers_n) {
+        l->answers_first = l->answers_n = 0;
+    }
 
     const struct instant deadline = workload_deadline(&l->workload);
     workload_answer(&l->workload, now_of(l), first.node, &first.done);
+    send_frames(l);
     if (workload_deadline(&l->workload).us != deadline.us) {
         set_timer(l);
     }
@@ -153,9 +183,8 @@ void sim_probe_answer(struct sim_probe *l, struct proc_id node, const struct msg
         workload_status(&l->workload, node, &msg->op_node_status);
     }
 
-    /* An answer that finds no room is lost, as on a link that breaks. */
-    if (msg->kind == MSG_OP_DONE && l->workload.phase != WORKLOAD_IDLE &&
-        l->answers_n < sizeof l->answers / sizeof l->answers[0]) {
+    if (msg->kind == MSG_OP_DONE && l->workload.phase != WORKLOAD_IDLE) {
+        l->answers = memory_grow(l->answers, l->answers_n, &l->answers_room, sizeof *l->answers);
         l->answers[l->answers_n++] = (struct sim_probe_answer){node, msg->op_done};
         sim_heap_push(l->config.heap, now_of(l).us, on_answer_due, l, NULL, 0);
     }

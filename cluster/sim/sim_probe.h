@@ -23,23 +23,31 @@ struct sim_probe_answer {
     struct msg_op_done done;
 };
 
+/* The requests of a load for one node, which leave together as on a real link. */
+struct sim_probe_frame {
+    struct msg_op_command *at;
+    size_t n, room;
+};
+
 struct sim_probe {
     struct sim_probe_config config;
     struct world world;
     struct probe probe;
     struct workload workload;
     /* Answers wait here, because the next request must not enter a node during its turn. */
-    struct sim_probe_answer answers[NODES_MAX * (WORKLOAD_PENDING_MAX + 2 * SCHEDULE_REQUESTS_MAX)];
-    uint32_t answers_n;
+    struct sim_probe_answer *answers;
+    size_t answers_first, answers_n, answers_room;
+    struct sim_probe_frame frames[NODES_MAX + 1]; /* by node.v */
 };
 
 /* `l` must be all zero, and not move afterwards. No lookup is sent before sim_probe_begin. */
 void sim_probe_init(struct sim_probe *l, const struct sim_probe_config *config);
+void sim_probe_deinit(struct sim_probe *l);
 /* Start `rate` lookups a second, 1 to PROBE_RATE_MAX. Call only once. */
 void sim_probe_begin(struct sim_probe *l, uint32_t rate);
 /* Stop sending lookups. */
 void sim_probe_end(struct sim_probe *l);
-/* Begin the workload. A plan without writes and reads ends it. */
+/* Begin the workload. An empty plan ends it. */
 void sim_probe_workload(struct sim_probe *l, struct workload_plan plan);
 /* A fault was made, and may have closed a connection of the workload. */
 void sim_probe_faulted(struct sim_probe *l);

@@ -338,28 +338,6 @@ static void release(struct sim_proc *p, const struct sim_net_event *event)
     }
 }
 
-static void defer(struct sim_proc *p, const struct pending *what)
-{
-    if (p->pending_n == p->pending_cap) {
-        p->pending_cap = p->pending_cap == 0 ? 64 : 2 * p->pending_cap;
-        p->pending = memory_more(p->pending, p->pending_cap, sizeof p->pending[0]);
-    }
-    p->pending[p->pending_n++] = *what;
-}
-
-static void drop_pending(struct sim_proc *p, size_t n)
-{
-    for (size_t i = 0; i < n; i++) {
-        release(p, &p->pending[i].event);
-        free(p->pending[i].order);
-    }
-
-    p->pending_n -= n;
-    if (p->pending_n > 0) {
-        memmove(p->pending, p->pending + n, p->pending_n * sizeof p->pending[0]);
-    }
-}
-
 void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event)
 {
     if (!p->alive) {
@@ -367,7 +345,7 @@ void sim_proc_net_event(struct sim_proc *p, const struct sim_net_event *event)
         return;
     }
     if (sim_proc_waits(p)) {
-        defer(p, &(struct pending){.event = *event});
+        sim_proc_pending_event(p, event);
         return;
     }
 
@@ -385,17 +363,23 @@ static void on_wire(void *context, const struct sim_wires_event *event)
     end_turn(p);
 }
 
-static void dispatch_order(struct sim_proc *p, const struct msg *msg)
+/* Returns whether a node must poll afterwards, as a real one does at the end of its turn. */
+static bool deliver_order(struct sim_proc *p, const struct msg *msg)
 {
     const struct proc_id client = {OPERATOR};
     deliver(p, LINK_OPERATOR, client, msg);
 
-    if (p->kind == PROC_NODE && node_op_is_read(msg)) {
-        sim_life_raft_poll(p->life, p->turn.now); /* as a real node does at the end of its turn */
-    }
     if (p->kind == PROC_FLEET && msg->kind == MSG_OP_COMMAND &&
         msg->op_command.verb == OP_VERB_TRAFFIC) {
         p->shared->traffic(p->shared->context, &msg->op_command);
+    }
+    return p->kind == PROC_NODE && node_op_is_batched(msg);
+}
+
+static void dispatch_order(struct sim_proc *p, const struct msg *msg)
+{
+    if (deliver_order(p, msg)) {
+        sim_life_raft_poll(p->life, p->turn.now);
     }
 }
 
@@ -405,9 +389,7 @@ void sim_proc_ask(struct sim_proc *p, const struct msg *msg)
         return;
     }
     if (sim_proc_waits(p)) {
-        struct pending later = {.order = memory_bytes(sizeof *msg)};
-        memcpy(later.order, msg, sizeof *msg);
-        defer(p, &later);
+        sim_proc_pending_order(p, msg);
         return;
     }
 
@@ -423,13 +405,38 @@ void sim_proc_late(struct sim_proc *p, struct proc_id from, const struct msg *ms
     end_turn(p);
 }
 
-void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command)
+void sim_proc_order_all(struct sim_proc *p, const struct msg_op_command *commands, size_t n)
 {
+    if (!p->alive || n == 0) {
+        return;
+    }
+
     static struct msg msg; /* too large for the stack; consumed before this returns */
     msg.kind = MSG_OP_COMMAND;
     msg.correlation = 0;
-    msg.op_command = *command;
-    sim_proc_ask(p, &msg);
+    if (sim_proc_waits(p)) {
+        for (size_t i = 0; i < n; i++) {
+            msg.op_command = commands[i];
+            sim_proc_pending_order(p, &msg);
+        }
+        return;
+    }
+
+    bool polls = false;
+    p->turn.now = now_of(p);
+    for (size_t i = 0; i < n; i++) {
+        msg.op_command = commands[i];
+        polls = deliver_order(p, &msg) || polls;
+    }
+    if (polls) {
+        sim_life_raft_poll(p->life, p->turn.now);
+    }
+    end_turn(p);
+}
+
+void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command)
+{
+    sim_proc_order_all(p, command, 1);
 }
 
 static void on_stored(void *context, struct proc_id)
@@ -609,7 +616,7 @@ static void tear_down(struct sim_proc *p, enum sim_end how)
     sim_wires_end(p->host, how);
     hub_free(&p->turn.hub);
     mailbox_free(&p->turn.local);
-    drop_pending(p, p->pending_n);
+    sim_proc_pending_drop(p, p->pending_n);
     if (p->kind == PROC_FLEET) {
         sim_media_end(p->shared->media, p->self);
     }
@@ -687,12 +694,12 @@ static void resume(struct sim_proc *p)
     for (; n < p->pending_n && !sim_life_raft_blocked(p->life); n++) {
         struct pending *one = &p->pending[n];
         if (one->order != NULL) {
-            dispatch_order(p, one->order);
+            dispatch_order(p, sim_proc_pending_message(one));
         } else {
             dispatch(p, &one->event);
         }
     }
-    drop_pending(p, n);
+    sim_proc_pending_drop(p, n);
     if (p->stored_waits) {
         deliver_stored(p);
     }

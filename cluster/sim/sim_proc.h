@@ -75,6 +75,8 @@ void sim_proc_late(struct sim_proc *p, struct proc_id from, const struct msg *ms
 /* Deliver an operator's command. It is queued while the process hangs, and dropped if the process
  * is not alive. */
 void sim_proc_order(struct sim_proc *p, const struct msg_op_command *command);
+/* The same for several, which the process takes in one turn, as it does those of one frame. */
+void sim_proc_order_all(struct sim_proc *p, const struct msg_op_command *commands, size_t n);
 /* Deliver an operator's query (op_status, op_list); the `answer` callback gets the reply. */
 void sim_proc_ask(struct sim_proc *p, const struct msg *msg);
 

@@ -9,7 +9,8 @@
 /* An input that arrived while the process was paused or blocked. */
 struct pending {
     struct sim_net_event event;
-    struct msg *order; /* an operator's message; if NULL, `event` holds a network event */
+    uint8_t *order; /* the used part of a message; if NULL, `event` holds a network event */
+    size_t order_len;
 };
 
 /* A true time, and what the clock of a process shows then. */
@@ -48,6 +49,14 @@ struct sim_proc {
     struct pending *pending;
     size_t pending_n, pending_cap;
 };
+
+/* Append an input to `pending`. */
+void sim_proc_pending_event(struct sim_proc *p, const struct sim_net_event *event);
+void sim_proc_pending_order(struct sim_proc *p, const struct msg *msg);
+/* Valid until the next call. */
+const struct msg *sim_proc_pending_message(const struct pending *order);
+/* Remove the first `n`. */
+void sim_proc_pending_drop(struct sim_proc *p, size_t n);
 
 /* Fill in `world`, through which the roles and edges act. */
 void sim_proc_world_init(struct sim_proc *p,

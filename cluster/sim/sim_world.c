@@ -197,6 +197,7 @@ void sim_world_free(struct sim_world **world)
     audit_free(&w->shared.audit);
     sim_traps_deinit(&w->shared.traps);
     sim_orders_deinit(&w->member_orders);
+    sim_probe_deinit(&w->probe);
     sim_phones_free(&w->phones);
     sim_wires_free(&w->shared.wires);
     sim_net_free(&w->shared.net);

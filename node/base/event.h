@@ -286,7 +286,8 @@
     X(READ_DUE, read_due, "as write_due, for a read")                                              \
     X(OPERATION_DONE, operation_done,                                                              \
       "a write or read of the schedule has succeeded; value: the number with which it was due; "   \
-      "value2: number of the request that succeeded, which may be a retry")                        \
+      "value2: number of the request that succeeded, which may be a retry. value is 0 for a "      \
+      "read in the sample of a load")                                                              \
     X(LOCAL_READ_ASKED, local_read_asked, "as read_asked, but peer answers from its own state")    \
     X(LOCAL_READ_ANSWERED, local_read_answered, "as read_answered, for a local read")              \
     X(FORWARD_ASKED, forward_asked,                                                                \
@@ -338,7 +339,15 @@
       "a leader sent peer its snapshot; value: its index; value2: the leader's term")              \
     X(RAFT_REPAIR, raft_repair,                                                                    \
       "peer refuses the leader's entries, or has ceased to; text: which; value: the index that "   \
-      "it refused, or the first that was sent again; value2: how many refusals")
+      "it refused, or the first that was sent again; value2: how many refusals")                   \
+    X(LOAD_ANSWERED, load_answered,                                                                \
+      "a stretch of load has ended; text: writes or reads; value: how many succeeded; value2: "    \
+      "us that it lasted; epoch: the entries that hold the writes; reason: the generator "         \
+      "itself was the limit")                                                                      \
+    X(LOAD_WAITED, load_waited,                                                                    \
+      "writes or reads (text) of that stretch have waited about equally; value: how many; "        \
+      "value2: their mean wait in us; epoch: how much more the longest; reason: they were "        \
+      "given up")
 
 #define EVENT_ENUM(name, word, text) EVENT_##name,
 enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
@@ -349,6 +358,11 @@ enum event_kind { EVENT_NONE, EVENT_MAP(EVENT_ENUM) EVENT_COUNT };
  *   2  it gives way while it cannot serve, and its node is back within live_bound of a heal
  *   3  it logs the forwards that it follows */
 #define EVENT_SERVICE_REVISION 3
+
+/* The usual length of a stretch of load, and the texts of its events. */
+#define EVENT_LOAD_STRETCH_US 50000
+#define EVENT_LOAD_WRITES     "writes"
+#define EVENT_LOAD_READS      "reads"
 
 /* How a leg began. */
 enum call_origin { CALL_DIALLED = 1, CALL_RANG, CALL_AT_ROUTE_POINT };

@@ -102,6 +102,10 @@
     X(READ_DUE, read_due, value2, late, TIME)                               \
     X(OPERATION_DONE, operation_done, value, operation, NUMBER)             \
     X(OPERATION_DONE, operation_done, value2, request, NUMBER)              \
+    X(LOAD_ANSWERED, load_answered, value, times, NUMBER)                   \
+    X(LOAD_ANSWERED, load_answered, value2, took, TIME)                     \
+    X(LOAD_WAITED, load_waited, value, times, NUMBER)                       \
+    X(LOAD_WAITED, load_waited, value2, mean, TIME)                         \
     X(LOCAL_READ_ASKED, local_read_asked, value, request, NUMBER)           \
     X(LOCAL_READ_ANSWERED, local_read_answered, value, request, NUMBER)     \
     X(LOCAL_READ_ANSWERED, local_read_answered, value2, content, NUMBER)    \
@@ -400,6 +404,25 @@ static inline bool event_tcd_written_partial(const struct event *e)
 {
     ASSERT(e->kind == EVENT_TCD_WRITTEN);
     return strcmp(e->text, "partial") == 0;
+}
+
+static inline bool event_load_is_of_reads(const struct event *e)
+{
+    ASSERT(e->kind == EVENT_LOAD_ANSWERED || e->kind == EVENT_LOAD_WAITED);
+    return strcmp(e->text, EVENT_LOAD_READS) == 0;
+}
+
+/* These two are 0 for an event that is damaged. */
+static inline uint32_t event_load_waited_count(const struct event *e)
+{
+    const int64_t n = event_load_waited_times(e);
+    return n >= 0 && n <= UINT32_MAX ? (uint32_t)n : 0;
+}
+
+static inline int64_t event_load_waited_longest(const struct event *e)
+{
+    const int64_t mean_us = event_load_waited_mean(e);
+    return mean_us >= 0 && mean_us <= INT64_MAX / 2 ? mean_us + e->epoch : 0;
 }
 
 #endif

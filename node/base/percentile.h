@@ -36,4 +36,27 @@ static inline int64_t percentile_of(const int64_t *sorted, size_t n, unsigned pe
     return sorted[percentile_rank(n, percent)];
 }
 
+/* A value that counts `weight` times. */
+struct percentile_weighted {
+    int64_t value; /* first, for percentile_compare */
+    uint64_t weight;
+};
+
+static inline void percentile_sort_weighted(struct percentile_weighted *values, size_t n)
+{
+    if (n > 1) {
+        qsort(values, n, sizeof values[0], percentile_compare);
+    }
+}
+
+/* As percentile_of. `total` is the sum of the weights. */
+static inline int64_t percentile_of_weighted(const struct percentile_weighted *sorted,
+                                             uint64_t total, unsigned percent)
+{
+    for (uint64_t rank = percentile_rank(total, percent); rank >= sorted->weight; sorted++) {
+        rank -= sorted->weight;
+    }
+    return sorted->value;
+}
+
 #endif

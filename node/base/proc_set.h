@@ -37,6 +37,16 @@ static inline struct proc_id proc_set_first(uint64_t set)
     return proc_set_next(set, (struct proc_id){0});
 }
 
+/* The set must have more than `nth` members; 0 is the first. */
+static inline struct proc_id proc_set_nth(uint64_t set, uint64_t nth)
+{
+    struct proc_id id = proc_set_first(set);
+    for (; nth > 0; nth--) {
+        id = proc_set_next(set, id);
+    }
+    return id;
+}
+
 #define PROC_SET_EACH(id, set) \
     for (struct proc_id id = proc_set_first(set); proc_id_some(id); (id) = proc_set_next(set, id))
 

@@ -9,11 +9,18 @@
 /* A key is one of these prefixes and a digit. */
 #define WORKLOAD_KEY_FORWARD "rehome-trial-"
 #define WORKLOAD_KEY_SETTING "note.rehome-trial-"
+/* The forward that a load writes and reads. No process logs its single requests. */
+#define WORKLOAD_KEY_LOAD WORKLOAD_KEY_FORWARD "5"
 
 /* `text` is a key, or key=value. */
 static inline bool workload_key_is_forward(const char *text)
 {
     return strncmp(text, WORKLOAD_KEY_FORWARD, strlen(WORKLOAD_KEY_FORWARD)) == 0;
+}
+
+static inline bool workload_key_is_load(const char *text)
+{
+    return strncmp(text, WORKLOAD_KEY_LOAD, strlen(WORKLOAD_KEY_LOAD)) == 0;
 }
 
 static inline bool workload_key_is(const char *text)

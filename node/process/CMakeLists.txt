@@ -34,12 +34,18 @@ rehome_library(desktop_server PURE
 
 rehome_library(process_recorder PURE
     SOURCES
+        generator.c
+        load_meter.c
         probe.c
         recorder.c
         schedule.c
         workload.c
+        workload_load.c
+        workload_request.c
     USES base proto)
 
+rehome_test(generator USES process_recorder)
+rehome_test(load_meter USES process_recorder)
 rehome_test(probe USES process_recorder)
 rehome_test(workload USES process_recorder)
 

@@ -46,9 +46,9 @@ static enum err propose(struct node *n, enum tag_owner owner, const struct msg_c
     return member_propose(&n->member, n->now, command, tag);
 }
 
-enum err node_propose(struct node *n, const struct msg_command *command, uint64_t ticket)
+enum err node_propose(struct node *n, const struct msg_command *command, uint64_t tag)
 {
-    return propose(n, TAG_OPERATOR, command, ticket);
+    return propose(n, TAG_OPERATOR, command, tag);
 }
 
 static enum err callmanager_propose(void *context, struct instant,
@@ -444,9 +444,9 @@ static void message(void *self, struct instant now, enum link link, struct proc_
         node_op_message(n, peer, msg);
     }
 
-    /* The turn's last poll makes one batch of all its registrations, and one request of all its
-     * reads. */
-    if (link != LINK_STATION && !node_op_is_read(msg)) {
+    /* The turn's last poll makes one batch of all its registrations and forwards, and one
+     * request of all its reads. */
+    if (link != LINK_STATION && !node_op_is_batched(msg)) {
         node_poll(n, now);
     }
 }

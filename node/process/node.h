@@ -22,7 +22,8 @@
 #include "proto/world.h"
 
 #define NODE_STARTS_MAX     1000 /* starts of one service in one incarnation of the process */
-#define NODE_OPERATIONS_MAX 64   /* operator requests that may be pending at once, besides reads */
+#define NODE_OPERATIONS_MAX 64   /* pending operator requests, besides writes and reads */
+#define NODE_WRITES_MAX     4096 /* pending writes of operators; the member's queue holds more */
 /* The registry's hash is traced after this long without a commit. */
 #define NODE_QUIET_MS       200
 #define NODE_START_LIMIT_MS 2000 /* the wait for the registry; less than the command waits for us */
@@ -62,7 +63,7 @@ struct node_operation {
     bool used;
     struct proc_id peer;
     uint64_t id;
-    uint64_t ticket;           /* of the proposal or read; answers with older tickets are ignored */
+    uint64_t ticket;           /* of the proposal or read */
     uint32_t after, most;      /* OP_LIST: which rows were requested */
     enum command table;        /* of a read or write of a text: FORWARD or CONFIG; else none */
     bool lists;                /* it reads the page of that table after the key in `text` */
@@ -90,6 +91,10 @@ struct node {
     uint64_t tickets;
     uint32_t operations_n; /* high-water mark */
     struct node_operation operations[NODE_OPERATIONS_MAX];
+    struct node_operation writes[NODE_WRITES_MAX]; /* by the tag of their proposal */
+    uint32_t writes_n;                             /* high-water mark */
+    uint32_t free_writes[NODE_WRITES_MAX],
+        free_writes_n; /* the tags below it that are not in use */
     uint32_t reads_first, reads_n;
     struct node_operation reads[MEMBER_READS_MAX]; /* a ring, in the order of the member's reads */
     bool transferring;                             /* an operation waits for a new leader */
@@ -129,8 +134,7 @@ const struct registry *node_view(const struct node *n);
 bool node_service_start(struct node *n, enum service service);
 bool node_service_end(struct node *n, enum service service, bool graceful);
 /* Propose a command for an operator. Its result is passed to node_op_result. */
-MUST_CHECK enum err node_propose(struct node *n, const struct msg_command *command,
-                                 uint64_t ticket);
+MUST_CHECK enum err node_propose(struct node *n, const struct msg_command *command, uint64_t tag);
 
 /* The number from which a CallManager counts its calls. A CTI client sees 24 bits of the count, and
  * may still show a preserved call of an earlier life. So 16 starts of the service, in each of 16

@@ -4,6 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/proc_set.h"
+#include "node/base/valid.h"
 #include "node/base/workload_key.h"
 #include "node/replica/replica_handover.h"
 #include "node/replica/replica_members.h"
@@ -49,17 +50,6 @@ static struct node_operation *wait_for(struct node *n, struct proc_id peer, uint
     return NULL;
 }
 
-static struct node_operation *find_operation(struct node *n, uint64_t ticket)
-{
-    for (uint32_t i = 0; i < n->operations_n; i++) {
-        struct node_operation *o = &n->operations[i];
-        if (o->used && o->ticket == ticket) {
-            return o;
-        }
-    }
-    return NULL;
-}
-
 /* Begin a linearizable read, which ends in node_op_read. false: too many are pending. */
 static bool wait_for_read(struct node *n, const struct node_operation *o)
 {
@@ -73,6 +63,10 @@ static bool wait_for_read(struct node *n, const struct node_operation *o)
 
 static void trace_refused(const struct node *n, enum reason reason, const char *text)
 {
+    if (workload_key_is_load(text)) {
+        return;
+    }
+
     struct event e = {.kind = EVENT_WRITE_REFUSED, .reason = reason};
     snprintf(e.text, sizeof e.text, "%s", text);
     world_trace(n->config.world, &e);
@@ -97,14 +91,13 @@ static void trace_forward(const struct node *n, const struct node_operation *o, 
     world_trace(n->config.world, &e);
 }
 
-void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index)
+void node_op_result(struct node *n, uint64_t tag, enum reason reason, uint64_t index)
 {
-    struct node_operation *o = find_operation(n, ticket);
-    if (o == NULL) {
-        return;
-    }
-
+    struct node_operation *o = &n->writes[valid_index(tag, n->writes_n)];
+    ASSERT(o->used);
     o->used = false;
+    n->free_writes[n->free_writes_n++] = (uint32_t)tag;
+
     const struct event answered = {
         .kind = EVENT_FORWARD_ANSWERED, .reason = reason, .epoch = (uint32_t)index};
     trace_forward(n, o, answered, NULL);
@@ -522,20 +515,25 @@ static void transfer(struct node *n, struct proc_id peer, const struct msg_op_tr
 static void propose(struct node *n, struct proc_id peer, uint64_t id,
                     const struct msg_command *command, const char *text, const char *was)
 {
-    struct node_operation *o = wait_for(n, peer, id);
-    if (o == NULL) {
+    if (n->free_writes_n == 0 && n->writes_n == NODE_WRITES_MAX) {
         trace_refused(n, REASON_FULL, text);
         done(n, peer, id, REASON_FULL, 0, reason_meaning(REASON_FULL));
         return;
     }
 
-    o->table = (enum command)command->kind;
+    const uint32_t tag = n->free_writes_n > 0 ? n->free_writes[--n->free_writes_n] : n->writes_n++;
+    struct node_operation *o = &n->writes[tag];
+    *o = (struct node_operation){.used = true,
+                                 .peer = peer,
+                                 .id = id,
+                                 .ticket = ++n->tickets,
+                                 .table = (enum command)command->kind};
     snprintf(o->text, sizeof o->text, "%s", text);
     snprintf(o->was, sizeof o->was, "%s", was != NULL ? was : "");
     trace_forward(n, o, (struct event){.kind = EVENT_FORWARD_ASKED}, NULL);
 
-    if (node_propose(n, command, o->ticket) != ERR_OK) {
-        node_op_result(n, o->ticket, REASON_FULL, 0);
+    if (node_propose(n, command, tag) != ERR_OK) {
+        node_op_result(n, tag, REASON_FULL, 0);
     }
 }
 
@@ -714,9 +712,10 @@ static void run_command(struct node *n, struct proc_id peer, const struct msg_op
     UNREACHABLE("every verb is listed");
 }
 
-bool node_op_is_read(const struct msg *msg)
+bool node_op_is_batched(const struct msg *msg)
 {
-    return msg->kind == MSG_OP_COMMAND && msg->op_command.verb == OP_VERB_READ;
+    return msg->kind == MSG_OP_COMMAND &&
+           (msg->op_command.verb == OP_VERB_READ || msg->op_command.verb == OP_VERB_FORWARD);
 }
 
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg)

@@ -7,10 +7,11 @@
 void node_op_message(struct node *n, struct proc_id peer, const struct msg *msg);
 /* What the node answers when it is asked for its status. */
 void node_op_status(const struct node *n, struct msg_op_node_status *ret);
-/* Whether it asks for one forward or setting. That waits for the poll at the end of the turn. */
-bool node_op_is_read(const struct msg *msg);
+/* Whether it reads one forward or setting, or writes a forward. That waits for the poll at the end
+ * of the turn. */
+bool node_op_is_batched(const struct msg *msg);
 /* The result of an operator's proposal or linearizable read. */
-void node_op_result(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
+void node_op_result(struct node *n, uint64_t tag, enum reason reason, uint64_t index);
 void node_op_read(struct node *n, uint64_t ticket, enum reason reason, uint64_t index);
 /* Answer the pending service starts and leadership transfers that have completed or timed out. Call
  * when the registry changes or time passes. */

@@ -7,7 +7,7 @@
 
 void recorder_init(struct recorder *r, const struct topology *topology, const struct world *world)
 {
-    *r = (struct recorder){.world = world};
+    r->world = world;
     probe_init(&r->probe, topology, world);
     workload_init(&r->workload, topology, world);
 }
@@ -26,13 +26,15 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
     uint64_t at_most_s = 0;
     (void)number_read(c->to, UINT32_MAX, &at_most_s); /* none: no limit */
 
-    if (c->value == 0 && c->reads == 0) {
+    if (c->value == 0 && c->reads == 0 && c->clients == 0) {
         workload_end(&r->workload, now);
     } else if (max(c->value, c->reads) <= WORKLOAD_RATE_MAX &&
+               c->clients <= (c->value == 0 ? WORKLOAD_CLIENTS_MAX : 0) &&
                number_read(c->text, UINT32_MAX, &seed)) {
         workload_begin(&r->workload, now,
                        (struct workload_plan){.rate = c->value,
                                               .reads = c->reads,
+                                              .clients = c->clients,
                                               .seed = seed,
                                               .even = c->even,
                                               .local = c->local,
@@ -41,8 +43,9 @@ static void set_workload(struct recorder *r, struct instant now, const struct ms
                                               .at_most = {(int64_t)at_most_s * 1000000}});
     } else {
         done->reason = REASON_BAD_REQUEST;
-        snprintf(done->text, sizeof done->text, "a seed, and at most %d writes or reads a second",
-                 WORKLOAD_RATE_MAX);
+        snprintf(done->text, sizeof done->text,
+                 "a seed, and at most %d writes or reads a second, or %d clients",
+                 WORKLOAD_RATE_MAX, WORKLOAD_CLIENTS_MAX);
     }
     done->value = r->workload.phase != WORKLOAD_IDLE;
 }

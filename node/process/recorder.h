@@ -14,7 +14,7 @@ struct recorder {
     bool ended;               /* SHUTDOWN was requested; the driver checks after each event */
 };
 
-/* `topology` and `world` must outlive the recorder. */
+/* `r` must be all zero; much of it is never touched. `topology` and `world` must outlive it. */
 void recorder_init(struct recorder *r, const struct topology *topology, const struct world *world);
 /* Entry points for a driver; `r` must outlive them. */
 struct process recorder_entries(struct recorder *r);

@@ -1,5 +1,6 @@
 #include "node/process/schedule.h"
 
+#include "node/base/members.h"
 #include "node/base/proc_set.h"
 
 #include <string.h>
@@ -87,14 +88,8 @@ static uint64_t with_room(struct schedule *s, struct instant now, uint64_t nodes
 
 static struct proc_id draw_node(struct schedule *s, uint64_t nodes)
 {
-    struct proc_id all[NODES_MAX] = {{0}};
-    uint32_t n = 0;
-    PROC_SET_EACH (node, nodes) {
-        all[n++] = node;
-    }
-
-    ASSERT(n > 0);
-    return all[rand_below(s->config.rand, n)];
+    ASSERT(nodes != 0);
+    return proc_set_nth(nodes, rand_below(s->config.rand, members_count(nodes)));
 }
 
 static void share_request(struct schedule *s, struct instant now, uint32_t key, uint64_t request)

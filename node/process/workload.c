@@ -4,10 +4,7 @@
 #include "node/base/minmax.h"
 #include "node/base/number.h"
 #include "node/base/proc_set.h"
-#include "node/base/workload_key.h"
-
-#include <inttypes.h>
-#include <stdio.h>
+#include "node/process/workload_request.h"
 
 #define US_PER_S         1000000
 #define QUIET_US         300000 /* of each second: a node logs its hash for REG-4 only in a pause */
@@ -17,9 +14,6 @@
 #define SETTING_ONE_IN   4
 #define TIMEOUT_RENEWALS 10   /* the usual timeout, in the profile's renewals of a lease */
 #define GARBLED          (-1) /* stands for a content that is no number */
-#define KEY_BIT(key)     (1u << (key))
-/* In the simulation all clients share one link, and the others use lower ids. */
-#define FIRST_ID (UINT64_C(1) << 60)
 
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world)
 {
@@ -35,75 +29,13 @@ static uint64_t all_nodes(const struct workload *w)
     return design_kind(w->topology, PROC_NODE);
 }
 
-static bool is_forward(uint32_t key)
-{
-    return key < WORKLOAD_RANKS;
-}
-
-static void name_key(uint32_t key, char ret[NUMBER_LEN])
-{
-    snprintf(ret, NUMBER_LEN, "%s%u", is_forward(key) ? WORKLOAD_KEY_FORWARD : WORKLOAD_KEY_SETTING,
-             key % WORKLOAD_RANKS);
-}
-
 /* -- Requests. -- */
-
-static void trace(const struct workload *w, uint64_t number, uint32_t key, struct event e)
-{
-    e.value = (int64_t)number;
-    name_key(key, e.text);
-    world_trace(w->world, &e);
-}
-
-/* Returns NULL if the node is not connected, or has too many requests of this kind pending. */
-static const struct workload_request *add_request(struct workload *w, struct instant now,
-                                                  struct proc_id node, uint32_t key, bool writes)
-{
-    struct workload_node *n = &w->nodes[node.v];
-    const uint32_t first = writes ? 0 : WORKLOAD_WRITES_MAX;
-    const uint32_t end = writes ? WORKLOAD_WRITES_MAX : WORKLOAD_PENDING_MAX;
-
-    for (uint32_t i = first; i < end && n->up; i++) {
-        struct workload_request *r = &n->pending[i];
-        if (r->number == 0 || instant_reached(now, r->until)) {
-            *r = (struct workload_request){++w->number, key, w->phase,
-                                           instant_add(now, w->topology->timers.live_bound)};
-            return r;
-        }
-    }
-    return NULL;
-}
-
-static void send_command(const struct workload *w, struct proc_id node,
-                         const struct msg_op_command *command)
-{
-    if (!w->nodes[node.v].up) {
-        return; /* the node is silent */
-    }
-
-    struct msg m;
-    m.kind = MSG_OP_COMMAND;
-    m.correlation = 0;
-    m.op_command = *command;
-    world_send(w->world, LINK_OPERATOR, node, &m);
-}
-
-static void ask_to_read(struct workload *w, struct proc_id node, uint64_t number, uint32_t key,
-                        bool local)
-{
-    struct msg_op_command c = {.id = FIRST_ID + number, .verb = OP_VERB_READ, .local = local};
-    name_key(key, is_forward(key) ? c.number : c.text);
-
-    const enum event_kind kind = local ? EVENT_LOCAL_READ_ASKED : EVENT_READ_ASKED;
-    trace(w, number, key, (struct event){.kind = kind, .peer = node});
-    send_command(w, node, &c);
-}
 
 static void send_read(struct workload *w, struct instant now, struct proc_id node, uint32_t key)
 {
-    const struct workload_request *r = add_request(w, now, node, key, false);
+    const struct workload_request *r = workload_request_add(w, now, node, key, false);
     if (r != NULL) {
-        ask_to_read(w, node, r->number, key, false);
+        workload_request_read(w, node, r, false);
     }
 }
 
@@ -126,82 +58,31 @@ static struct proc_id draw_node(struct workload *w)
     return n > 0 ? up[rand_below(&w->rand, n)] : (struct proc_id){0};
 }
 
-/* This draws no random number, so that deletions change no other request of a seed. */
-static bool deletes(const struct workload *w, uint32_t key, const char *name)
-{
-    if (w->phase != WORKLOAD_WRITING) {
-        return true;
-    }
-    return workload_key_comes_and_goes(name) && (w->written & w->filled & KEY_BIT(key)) != 0;
-}
-
-/* The content is the number of the request, or nothing for a deletion. */
-static void ask_to_write(struct workload *w, struct proc_id node, uint64_t number, uint32_t key)
-{
-    struct event asked = {.kind = EVENT_WRITE_ASKED, .peer = node};
-    char name[NUMBER_LEN];
-    char content[NUMBER_LEN] = "";
-    name_key(key, name);
-    if (deletes(w, key, name)) {
-        w->filled &= ~KEY_BIT(key);
-    } else {
-        snprintf(content, sizeof content, "%" PRIu64, number);
-        asked.value2 = (int64_t)number;
-        w->dirty |= KEY_BIT(key);
-        w->filled |= KEY_BIT(key);
-    }
-
-    struct msg_op_command c = {.id = FIRST_ID + number};
-    if (is_forward(key)) {
-        c.verb = OP_VERB_FORWARD;
-        snprintf(c.number, sizeof c.number, "%s", name);
-        snprintf(c.to, sizeof c.to, "%s", content);
-    } else {
-        c.verb = OP_VERB_CONFIG_SET;
-        snprintf(c.text, sizeof c.text, "%s=%s", name, content);
-    }
-
-    trace(w, number, key, asked);
-    send_command(w, node, &c);
-}
-
 static void send_write(struct workload *w, struct instant now, uint32_t key)
 {
-    const struct proc_id node = is_forward(key) ? draw_node(w) : topology_publisher(w->topology);
-    const struct workload_request *r = add_request(w, now, node, key, true);
+    const struct proc_id node =
+        workload_request_is_forward(key) ? draw_node(w) : topology_publisher(w->topology);
+    const struct workload_request *r = workload_request_add(w, now, node, key, true);
     if (r != NULL) {
-        ask_to_write(w, node, r->number, key);
+        workload_request_write(w, node, r);
     }
-}
-
-/* Whether one of `nodes` owes an answer about the key. */
-static bool is_pending(const struct workload *w, uint64_t nodes, uint32_t key)
-{
-    PROC_SET_EACH (node, nodes) {
-        for (uint32_t i = 0; i < WORKLOAD_PENDING_MAX; i++) {
-            const struct workload_request *r = &w->nodes[node.v].pending[i];
-            if (r->number != 0 && r->key == key && r->phase == w->phase) {
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 /* -- The schedules. -- */
 
 static uint64_t send_scheduled_write(void *workload, struct proc_id node, uint32_t key)
 {
-    struct workload *w = workload;
-    ask_to_write(w, node, ++w->number, key);
-    return w->number;
+    const struct workload_request r = workload_request_next(workload, key);
+    workload_request_write(workload, node, &r);
+    return r.number;
 }
 
 static uint64_t send_scheduled_read(void *workload, struct proc_id node, uint32_t key)
 {
     struct workload *w = workload;
-    ask_to_read(w, node, ++w->number, key, w->plan.local);
-    return w->number;
+    const struct workload_request r = workload_request_next(w, key);
+    workload_request_read(w, node, &r, w->plan.local);
+    return r.number;
 }
 
 static void trace_done(void *workload, uint64_t operation, uint64_t request)
@@ -223,16 +104,16 @@ static struct duration usual_timeout(const struct topology *t)
 static void begin_schedule(struct workload *w, struct instant now, struct schedule *s,
                            uint32_t rate)
 {
-    struct schedule_config config = {
-        .rate = rate,
-        .first = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS)),
-        .timeout = w->plan.timeout.us > 0 ? w->plan.timeout : usual_timeout(w->topology),
-        .lost_after = w->topology->timers.live_bound,
-        .sparing = w->plan.sparing && s == &w->writes,
-        .rand = &w->rand,
-        .context = w,
-        .send = s == &w->writes ? send_scheduled_write : send_scheduled_read,
-        .done = trace_done};
+    struct schedule_config config = {.rate = rate,
+                                     .first = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS)),
+                                     .timeout = w->plan.timeout,
+                                     .lost_after = w->topology->timers.live_bound,
+                                     .sparing = w->plan.sparing && s == &w->writes,
+                                     .rand = &w->rand,
+                                     .context = w,
+                                     .send = s == &w->writes ? send_scheduled_write
+                                                             : send_scheduled_read,
+                                     .done = trace_done};
 
     /* The random start keeps the schedule out of step with the faults. */
     if (rate > 0) {
@@ -285,7 +166,7 @@ static void survey(struct workload *w, struct instant now)
     }
 
     w->survey_at = instant_add(now, duration_ms(SURVEY_MS));
-    const struct msg m = {.kind = MSG_OP_STATUS, .op_status = {.id = FIRST_ID}};
+    const struct msg m = {.kind = MSG_OP_STATUS, .op_status = {.id = WORKLOAD_REQUEST_FIRST_ID}};
     PROC_SET_EACH (node, all_nodes(w)) {
         if (w->nodes[node.v].up) {
             world_send(w->world, LINK_OPERATOR, node, &m);
@@ -295,11 +176,15 @@ static void survey(struct workload *w, struct instant now)
 
 /* Only the publisher writes settings, so the schedules use forwards. Their keys are drawn evenly,
  * to spread the requests that overlap. The last rank is never drawn. */
+static uint32_t draw_forward(struct workload *w)
+{
+    return (uint32_t)rand_below(&w->rand, WORKLOAD_RANKS - 1);
+}
+
 static void add_due(struct workload *w, struct instant now, struct schedule *s)
 {
-    const struct schedule_operation o = {.number = w->number + 1,
-                                         .key = (uint32_t)rand_below(&w->rand, WORKLOAD_RANKS - 1),
-                                         .nodes = all_nodes(w)};
+    const struct schedule_operation o = {
+        .number = w->number + 1, .key = draw_forward(w), .nodes = all_nodes(w)};
 
     world_trace(w->world,
                 &(struct event){.kind = s == &w->writes ? EVENT_WRITE_DUE : EVENT_READ_DUE,
@@ -322,7 +207,50 @@ static void retry(struct workload *w, struct instant now)
 
 static bool has_open_operations(const struct workload *w)
 {
-    return !schedule_is_empty(&w->writes) || !schedule_is_empty(&w->reads);
+    return !schedule_is_empty(&w->writes) || !schedule_is_empty(&w->reads) ||
+           !generator_is_over(&w->write_load.generator) ||
+           !generator_is_over(&w->read_load.generator);
+}
+
+/* -- The loads. -- */
+
+static bool send_sampled_write(void *workload, struct instant now, struct proc_id node, uint64_t id)
+{
+    struct workload_request *r =
+        workload_request_add(workload, now, node, draw_forward(workload), true);
+    if (r != NULL) {
+        r->id = id;
+        workload_request_write(workload, node, r);
+    }
+    return r != NULL;
+}
+
+static bool send_sampled_read(void *workload, struct instant now, struct proc_id node, uint64_t id)
+{
+    struct workload *w = workload;
+    struct workload_request *r = workload_request_add(w, now, node, draw_forward(w), false);
+    if (r != NULL) {
+        r->id = id;
+        workload_request_read(w, node, r, w->plan.local);
+    }
+    return r != NULL;
+}
+
+static void begin_load(struct workload *w, struct instant now, struct workload_load *l)
+{
+    const bool reads = l == &w->read_load;
+    const struct instant first = instant_add(now, duration_ms(WORKLOAD_LEAD_IN_MS));
+    workload_load_begin(
+        l, &(struct workload_load_config){.topology = w->topology,
+                                          .meter = {w->world, reads, first, w->busy},
+                                          .rate = reads ? w->plan.reads : w->plan.rate,
+                                          .clients = reads ? 0 : w->plan.clients,
+                                          .local = reads && w->plan.local,
+                                          .timeout = w->plan.timeout,
+                                          .seed = rand_next(&w->rand),
+                                          .context = w,
+                                          .sample = reads ? send_sampled_read : send_sampled_write,
+                                          .send = workload_request_send});
 }
 
 /* -- Answers. -- */
@@ -350,19 +278,19 @@ static void on_write(struct workload *w, struct instant now, struct proc_id node
                             .peer = node,
                             .reason = (enum reason)m->reason,
                             .epoch = (uint32_t)m->value};
-    trace(w, r->number, r->key, e);
+    workload_request_trace(w, r, e);
     if (e.reason != REASON_NONE || r->phase != w->phase) {
         return;
     }
 
-    const bool was_written = (w->written & KEY_BIT(r->key)) != 0;
+    const bool was_written = (w->written & WORKLOAD_KEY_BIT(r->key)) != 0;
     if (w->phase == WORKLOAD_WRITING) {
-        w->written |= KEY_BIT(r->key);
+        w->written |= WORKLOAD_KEY_BIT(r->key);
     } else {
-        w->dirty &= ~KEY_BIT(r->key);
+        w->dirty &= ~WORKLOAD_KEY_BIT(r->key);
     }
 
-    if (takes_reads(w, now, was_written)) {
+    if (r->key != WORKLOAD_REQUEST_LOAD_KEY && takes_reads(w, now, was_written)) {
         read_everywhere(w, now, r->key);
     }
 }
@@ -378,11 +306,11 @@ static void on_read(struct workload *w, struct proc_id node, const struct worklo
     if (e.reason == REASON_NONE && m->text[0] != '\0') {
         e.value2 = number_read(m->text, INT64_MAX, &content) ? (int64_t)content : GARBLED;
     }
-    trace(w, r->number, r->key, e);
+    workload_request_trace(w, r, e);
 
     const bool final = e.reason == REASON_NONE || e.reason == REASON_NOT_MEMBER;
     if (final && r->phase == WORKLOAD_READING_BACK) {
-        w->nodes[node.v].unread &= ~KEY_BIT(r->key);
+        w->nodes[node.v].unread &= ~WORKLOAD_KEY_BIT(r->key);
     }
 }
 
@@ -390,7 +318,7 @@ static void on_read(struct workload *w, struct proc_id node, const struct worklo
 static bool on_scheduled(struct workload *w, struct instant now, struct proc_id node,
                          const struct msg_op_done *m, struct schedule *s)
 {
-    const struct schedule_request taken = schedule_take(s, node, m->id - FIRST_ID);
+    const struct schedule_request taken = schedule_take(s, node, m->id - WORKLOAD_REQUEST_FIRST_ID);
     if (taken.number == 0) {
         return false;
     }
@@ -415,16 +343,20 @@ static bool on_scheduled(struct workload *w, struct instant now, struct proc_id 
 void workload_answer(struct workload *w, struct instant now, struct proc_id peer,
                      const struct msg_op_done *m)
 {
-    if (!proc_set_has(all_nodes(w), peer) || m->id <= FIRST_ID) {
+    if (!proc_set_has(all_nodes(w), peer) || m->id <= WORKLOAD_REQUEST_FIRST_ID) {
         return;
     }
-    if (on_scheduled(w, now, peer, m, &w->writes) || on_scheduled(w, now, peer, m, &w->reads)) {
+
+    const bool is_load_read = workload_load_answer(&w->read_load, now, peer, m);
+    const bool is_load = is_load_read || workload_load_answer(&w->write_load, now, peer, m);
+    if (!is_load &&
+        (on_scheduled(w, now, peer, m, &w->writes) || on_scheduled(w, now, peer, m, &w->reads))) {
         return;
     }
 
     for (uint32_t i = 0; i < WORKLOAD_PENDING_MAX; i++) {
         const struct workload_request r = w->nodes[peer.v].pending[i];
-        if (FIRST_ID + r.number != m->id) {
+        if (r.number == 0 || r.id != m->id) {
             continue;
         }
 
@@ -432,7 +364,10 @@ void workload_answer(struct workload *w, struct instant now, struct proc_id peer
         if (i < WORKLOAD_WRITES_MAX) {
             on_write(w, now, peer, &r, m);
         } else {
-            on_read(w, peer, &r, m, false);
+            on_read(w, peer, &r, m, is_load_read && w->plan.local);
+        }
+        if (is_load_read && m->reason == REASON_NONE) {
+            trace_done(w, 0, r.number);
         }
         return;
     }
@@ -440,7 +375,7 @@ void workload_answer(struct workload *w, struct instant now, struct proc_id peer
 
 void workload_status(struct workload *w, struct proc_id peer, const struct msg_op_node_status *m)
 {
-    if (!proc_set_has(all_nodes(w), peer) || m->id != FIRST_ID) {
+    if (!proc_set_has(all_nodes(w), peer) || m->id != WORKLOAD_REQUEST_FIRST_ID) {
         return;
     }
 
@@ -459,6 +394,8 @@ void workload_link(struct workload *w, struct proc_id peer, bool up)
     w->nodes[peer.v] = (struct workload_node){.up = up, .unread = w->nodes[peer.v].unread};
     schedule_disconnect(&w->writes, peer);
     schedule_disconnect(&w->reads, peer);
+    generator_disconnect(&w->write_load.generator, peer);
+    generator_disconnect(&w->read_load.generator, peer);
     if (has_open_operations(w)) {
         w->next.us = 0; /* some may go to another node at once */
     }
@@ -481,10 +418,42 @@ static void enter(struct workload *w, struct instant now, enum workload_phase ph
     w->phase_until.us = now.us + w->topology->timers.live_bound.us / 2;
 }
 
+static void abandon_operations(struct workload *w, struct instant now)
+{
+    schedule_abandon(&w->writes);
+    schedule_abandon(&w->reads);
+    workload_load_abandon(&w->write_load, now);
+    workload_load_abandon(&w->read_load, now);
+}
+
+static void begin_operations(struct workload *w, struct instant now)
+{
+    const struct workload_plan *plan = &w->plan;
+    const bool write_load = workload_plan_has_write_load(plan);
+    const bool read_load = plan->reads > WORKLOAD_LOAD_SAMPLE;
+
+    w->burst_at = plan->even || plan->rate == 0 ? INSTANT_NEVER : now;
+    begin_schedule(w, now, &w->writes, plan->even && !write_load ? plan->rate : 0);
+    begin_schedule(w, now, &w->reads, read_load ? 0 : plan->reads);
+
+    if (write_load) {
+        w->dirty |= WORKLOAD_KEY_BIT(WORKLOAD_REQUEST_LOAD_KEY);
+        begin_load(w, now, &w->write_load);
+    }
+    if (read_load) {
+        begin_load(w, now, &w->read_load);
+    }
+}
+
 void workload_begin(struct workload *w, struct instant now, struct workload_plan plan)
 {
-    ASSERT(plan.rate + plan.reads > 0 && max(plan.rate, plan.reads) <= WORKLOAD_RATE_MAX);
+    ASSERT(!workload_plan_is_empty(&plan) && max(plan.rate, plan.reads) <= WORKLOAD_RATE_MAX);
+    ASSERT(plan.clients <= WORKLOAD_CLIENTS_MAX && (plan.clients == 0 || plan.rate == 0));
+    abandon_operations(w, now);
+
     w->plan = plan;
+    w->plan.even = plan.even || workload_plan_has_write_load(&plan);
+    w->plan.timeout = plan.timeout.us > 0 ? plan.timeout : usual_timeout(w->topology);
     w->rand.v = plan.seed * UINT64_C(0xda942042e4dd58b5) + 3; /* the traffic has the plain seed */
     w->written = 0;
 
@@ -493,9 +462,7 @@ void workload_begin(struct workload *w, struct instant now, struct workload_plan
     w->number = max(w->number, (uint64_t)now.us);
 
     w->ending = false;
-    w->burst_at = plan.even || plan.rate == 0 ? INSTANT_NEVER : now;
-    begin_schedule(w, now, &w->writes, plan.even ? plan.rate : 0);
-    begin_schedule(w, now, &w->reads, plan.reads);
+    begin_operations(w, now);
 
     enter(w, now, WORKLOAD_WRITING);
     w->phase_until = plan.at_most.us > 0 ? instant_add(now, plan.at_most) : INSTANT_NEVER;
@@ -504,11 +471,10 @@ void workload_begin(struct workload *w, struct instant now, struct workload_plan
 
 static void begin_reading_back(struct workload *w, struct instant now)
 {
-    schedule_abandon(&w->writes);
-    schedule_abandon(&w->reads);
+    abandon_operations(w, now);
 
     PROC_SET_EACH (node, all_nodes(w)) {
-        w->nodes[node.v].unread = w->dirty;
+        w->nodes[node.v].unread = w->dirty & ~WORKLOAD_KEY_BIT(WORKLOAD_REQUEST_LOAD_KEY);
     }
     enter(w, now, WORKLOAD_READING_BACK);
 }
@@ -521,6 +487,8 @@ void workload_end(struct workload *w, struct instant now)
 
     schedule_stop(&w->writes);
     schedule_stop(&w->reads);
+    workload_load_stop(&w->write_load, now);
+    workload_load_stop(&w->read_load, now);
     if (!has_open_operations(w)) {
         begin_reading_back(w, now);
         return;
@@ -551,8 +519,9 @@ static uint32_t draw_key(struct workload *w)
 
 static void fill_keys(struct workload *w, struct instant now)
 {
-    for (uint32_t key = 0; key < WORKLOAD_KEYS; key++) {
-        if ((w->written & KEY_BIT(key)) == 0 && !is_pending(w, all_nodes(w), key)) {
+    for (uint32_t key = 0; key < WORKLOAD_JUDGED; key++) {
+        if ((w->written & WORKLOAD_KEY_BIT(key)) == 0 &&
+            !workload_request_is_pending(w, all_nodes(w), key)) {
             send_write(w, now, key);
         }
     }
@@ -563,7 +532,7 @@ static void fill_keys(struct workload *w, struct instant now)
 static void read_somewhere(struct workload *w, struct instant now)
 {
     const struct proc_id node = draw_node(w);
-    const uint32_t any = (uint32_t)rand_below(&w->rand, (uint64_t)WORKLOAD_KEYS);
+    const uint32_t any = (uint32_t)rand_below(&w->rand, (uint64_t)WORKLOAD_JUDGED);
     if (w->nodes[node.v].pending[WORKLOAD_PENDING_MAX / 2].number == 0) {
         send_read(w, now, node, rand_below(&w->rand, 2) == 0 ? any : draw_key(w));
     }
@@ -620,8 +589,8 @@ static void read_back(struct workload *w, struct instant now)
     PROC_SET_EACH (node, all_nodes(w)) {
         unread |= w->nodes[node.v].unread;
         for (uint32_t key = 0; key < WORKLOAD_KEYS; key++) {
-            if ((w->nodes[node.v].unread & KEY_BIT(key)) != 0 &&
-                !is_pending(w, proc_set_of(node), key)) {
+            if ((w->nodes[node.v].unread & WORKLOAD_KEY_BIT(key)) != 0 &&
+                !workload_request_is_pending(w, proc_set_of(node), key)) {
                 send_read(w, now, node, key);
             }
         }
@@ -640,7 +609,8 @@ static void delete_keys(struct workload *w, struct instant now)
     }
 
     for (uint32_t key = 0; key < WORKLOAD_KEYS; key++) {
-        if ((w->dirty & KEY_BIT(key)) != 0 && !is_pending(w, all_nodes(w), key)) {
+        if ((w->dirty & WORKLOAD_KEY_BIT(key)) != 0 &&
+            !workload_request_is_pending(w, all_nodes(w), key)) {
             send_write(w, now, key);
         }
     }
@@ -648,11 +618,16 @@ static void delete_keys(struct workload *w, struct instant now)
 
 struct instant workload_deadline(const struct workload *w)
 {
-    return w->next;
+    return instant_min(w->next, instant_min(workload_load_deadline(&w->write_load),
+                                            workload_load_deadline(&w->read_load)));
 }
 
 void workload_tick(struct workload *w, struct instant now)
 {
+    if (w->phase == WORKLOAD_WRITING && workload_plan_has_load(&w->plan)) {
+        workload_load_tick(&w->write_load, now, targets(w, &w->writes));
+        workload_load_tick(&w->read_load, now, targets(w, &w->reads));
+    }
     if (!instant_reached(now, w->next)) {
         return;
     }

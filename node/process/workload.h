@@ -12,6 +12,9 @@
  * the reads after each scheduled write, whose barriers would change what it measures. A sparing
  * client reads back only one scheduled write a second, and lets those of one key queue.
  *
+ * Beyond WORKLOAD_LOAD_SAMPLE a second, or in a closed loop, writes and reads are a load
+ * (workload_load.h), of which only a sample is traced.
+ *
  *   IDLE --begin--> WRITING --end--> READING_BACK --> DELETING --> IDLE
  *
  * WRITING also ends at the plan's deadline, because whoever ordered it may have been killed. Before
@@ -21,17 +24,22 @@
 #define NODE_PROCESS_WORKLOAD_H
 
 #include "node/process/schedule.h"
+#include "node/process/workload_load.h"
 #include "proto/world.h"
 
-#define WORKLOAD_RATE_MAX    50 /* writes, or reads, a second */
-#define WORKLOAD_RANKS       5  /* keys in each of the two tables */
-#define WORKLOAD_KEYS        (2 * WORKLOAD_RANKS)
-#define WORKLOAD_WRITES_MAX  2   /* pending at one node, besides those of the schedules */
-#define WORKLOAD_PENDING_MAX 8   /* writes and reads together */
-#define WORKLOAD_LEAD_IN_MS  500 /* before the schedule; the keys get their first contents then */
+#define WORKLOAD_RATE_MAX     100000 /* writes, or reads, a second */
+#define WORKLOAD_CLIENTS_MAX  10000
+#define WORKLOAD_RANKS        5                    /* keys in each of the two tables */
+#define WORKLOAD_JUDGED       (2 * WORKLOAD_RANKS) /* keys; the next one is that of a load */
+#define WORKLOAD_KEYS         (WORKLOAD_JUDGED + 1)
+#define WORKLOAD_KEY_BIT(key) (1u << (key))
+#define WORKLOAD_WRITES_MAX   2   /* pending at one node, besides those of the schedules */
+#define WORKLOAD_PENDING_MAX  8   /* writes and reads together */
+#define WORKLOAD_LEAD_IN_MS   500 /* before the schedule; the keys get their first contents then */
 
 struct workload_plan {
-    uint32_t rate, reads; /* writes and reads a second, up to WORKLOAD_RATE_MAX; not both 0 */
+    uint32_t rate, reads; /* writes and reads a second, up to WORKLOAD_RATE_MAX */
+    uint32_t clients;     /* writers in a closed loop, in place of `rate` */
     uint64_t seed;
     bool even;               /* the writes have a schedule */
     bool local;              /* the kind of the scheduled reads */
@@ -41,10 +49,26 @@ struct workload_plan {
     struct duration at_most; /* how long it writes; 0: until it is ended */
 };
 
+static inline bool workload_plan_is_empty(const struct workload_plan *plan)
+{
+    return plan->rate == 0 && plan->reads == 0 && plan->clients == 0;
+}
+
+static inline bool workload_plan_has_write_load(const struct workload_plan *plan)
+{
+    return plan->clients > 0 || plan->rate > WORKLOAD_LOAD_SAMPLE;
+}
+
+static inline bool workload_plan_has_load(const struct workload_plan *plan)
+{
+    return workload_plan_has_write_load(plan) || plan->reads > WORKLOAD_LOAD_SAMPLE;
+}
+
 enum workload_phase { WORKLOAD_IDLE, WORKLOAD_WRITING, WORKLOAD_READING_BACK, WORKLOAD_DELETING };
 
 struct workload_request {
     uint64_t number; /* 0: the slot is free */
+    uint64_t id;     /* in its message */
     uint32_t key;
     enum workload_phase phase; /* in which it was sent */
     struct instant until;      /* from then on, another request may take the slot */
@@ -62,6 +86,7 @@ struct workload_node {
 struct workload {
     const struct topology *topology;
     const struct world *world;
+    struct duration (*busy)(void); /* as in load_meter_config; the caller may set it */
     struct rand_state rand;
     enum workload_phase phase;
     struct workload_plan plan;
@@ -76,11 +101,13 @@ struct workload {
     uint32_t filled;             /* the keys whose last request gave them a content */
     struct workload_node nodes[PROCS_MAX + 1];
     struct schedule writes, reads;
+    struct workload_load write_load, read_load;
 };
 
 /* `w` must be all zero; most of it is never touched. `topology` and `world` must outlive the
  * workload. The caller connects to the nodes. */
 void workload_init(struct workload *w, const struct topology *topology, const struct world *world);
+/* The plan must not be empty. */
 void workload_begin(struct workload *w, struct instant now, struct workload_plan plan);
 /* Stop writing, if it writes. It then reads every key through every node, and deletes the keys. */
 void workload_end(struct workload *w, struct instant now);

@@ -3,6 +3,7 @@
 #include "node/base/minmax.h"
 #include "node/base/plant.h"
 #include "node/base/valid.h"
+#include "node/base/workload_key.h"
 #include "node/replica/member_confirm.h"
 #include "node/replica/member_lead.h"
 #include "node/replica/member_queue.h"
@@ -69,7 +70,7 @@ static void on_applied(void *context, uint64_t index, const struct msg_propose *
         for (uint32_t i = 0; i < propose->commands_n; i++) {
             const struct msg_command *c = &VALID_AT(propose->commands, i);
             if ((c->kind == COMMAND_FORWARD || c->kind == COMMAND_CONFIG) &&
-                proposed->results[i].reason == REASON_NONE) {
+                proposed->results[i].reason == REASON_NONE && !workload_key_is_load(c->number)) {
                 trace_written(m, index, c);
             }
         }

@@ -479,7 +479,8 @@ static int play(struct run *r)
     const struct scenario_setup setup = scenario_setup_of(s, &r->cluster.topology);
 
     /* The workload uses the links of the lookups. */
-    set_lookups(r, max(setup.lookups, min(setup.writes + s->reads, 1u)));
+    const bool has_workload = setup.writes > 0 || scenario_asks_workload(s);
+    set_lookups(r, max(setup.lookups, has_workload ? 1u : 0u));
 
     const int code = run_phases(r);
     if (code == OUTCOME_INTERRUPTED) {

@@ -16,7 +16,7 @@
 
 static bool has_workload(const struct scenario_step_state *st)
 {
-    return st->scenario != NULL && st->setup.writes + st->scenario->reads > 0;
+    return st->scenario != NULL && (st->setup.writes > 0 || scenario_asks_workload(st->scenario));
 }
 
 static int64_t steps_us(const struct topology *t, const struct scenario_step *steps, uint32_t n)
@@ -52,7 +52,8 @@ static uint32_t at_most_s(const struct scenario_step_state *st)
  * follower takes 50 entries a second, so from ten writes a second on it would never catch up. */
 static bool outruns_log(const struct scenario *s)
 {
-    return s->raft_batch > 0 && s->writes / WRITES_PER_BATCH >= s->raft_batch;
+    return s->raft_batch > 0 && s->writes <= WORKLOAD_LOAD_SAMPLE &&
+           s->writes / WRITES_PER_BATCH >= s->raft_batch;
 }
 
 static struct workload_plan plan_of(const struct scenario_step_state *st)
@@ -60,6 +61,7 @@ static struct workload_plan plan_of(const struct scenario_step_state *st)
     const struct scenario *s = st->scenario;
     return (struct workload_plan){.rate = st->setup.writes,
                                   .reads = s->reads,
+                                  .clients = s->clients,
                                   .even = !st->setup.is_random,
                                   .local = s->reads > 0 && s->read == SCENARIO_READ_LOCAL,
                                   .read_at = s->read_at,
@@ -67,7 +69,7 @@ static struct workload_plan plan_of(const struct scenario_step_state *st)
                                   .timeout = {s->client_timeout.us}};
 }
 
-/* A plan without writes and reads ends the workload. Returns whether it is known to be at work. */
+/* An empty plan ends the workload. Returns whether it is known to be at work. */
 static bool order(const struct scenario_step_state *st, struct workload_plan plan)
 {
     if (st->ops->world != NULL) {
@@ -81,6 +83,7 @@ static bool order(const struct scenario_step_state *st, struct workload_plan pla
                                    .value = plan.rate,
                                    .even = plan.even,
                                    .reads = plan.reads,
+                                   .clients = plan.clients,
                                    .local = plan.local,
                                    .read_at = plan.read_at,
                                    .timeout_ms = (uint32_t)duration_to_ms(plan.timeout)}};
@@ -99,7 +102,7 @@ static bool order(const struct scenario_step_state *st, struct workload_plan pla
 
 bool scenario_workload_spans_steps(const struct scenario_step_state *st)
 {
-    return st->scenario->writes + st->scenario->reads > 0 && !st->setup.is_random;
+    return scenario_asks_workload(st->scenario) && !st->setup.is_random;
 }
 
 void scenario_workload_begin(struct scenario_step_state *st)

@@ -392,6 +392,7 @@ struct scenario {
     uint32_t lookups;        /* registry lookups a second, for REG-3 */
     uint32_t writes;         /* of the workload, a second */
     uint32_t reads;          /* the same, on a schedule */
+    uint32_t clients;        /* writers that wait for their answers, in place of `writes` */
     enum scenario_read read; /* their kind, and that of the steps; NONE: linearizable */
     enum raft_role read_at;  /* where the scheduled reads go; UNAVAILABLE: to any node */
     struct scenario_time client_timeout; /* of the workload; unset: the default */
@@ -481,7 +482,13 @@ static inline uint32_t scenario_writes(const struct scenario *s)
     if (s->writes != 0 || s->writes_given) {
         return s->writes;
     }
-    return s->faults_count > 0 && !s->exact ? SCENARIO_WRITES : 0;
+    return s->faults_count > 0 && !s->exact && s->clients == 0 ? SCENARIO_WRITES : 0;
+}
+
+/* Whether the file itself asks for writes or reads of the workload. */
+static inline bool scenario_asks_workload(const struct scenario *s)
+{
+    return s->writes > 0 || s->reads > 0 || s->clients > 0;
 }
 
 struct scenario_all {

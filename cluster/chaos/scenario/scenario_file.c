@@ -95,6 +95,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("branch", MAYBE, struct scenario, branch),           \
     CYAML_FIELD_UINT("lookups", MAYBE, struct scenario, lookups),         \
     CYAML_FIELD_UINT("writes", MAYBE, struct scenario, writes),           \
+    CYAML_FIELD_UINT("clients", MAYBE, struct scenario, clients),         \
     CYAML_FIELD_UINT("reads", MAYBE, struct scenario, reads),             \
     CYAML_FIELD_ENUM("read", CYAML_FLAG_STRICT | MAYBE, struct scenario, read, \
                      scenario_steps_reads, COUNT(scenario_steps_reads)),  \
@@ -396,6 +397,12 @@ static void judge_clients(struct yaml_file *f, const struct scenario *s)
     judge_rate(f, "lookups", s->lookups, PROBE_RATE_MAX);
     judge_rate(f, "writes", s->writes, WORKLOAD_RATE_MAX);
     judge_rate(f, "reads", s->reads, WORKLOAD_RATE_MAX);
+    judge_rate(f, "clients", s->clients, WORKLOAD_CLIENTS_MAX);
+    if (s->clients > 0 && s->writes > 0) {
+        yaml_file_complain(
+            f, yaml_file_at(f, "clients"), "leave one of them out, or set it to 0",
+            "`writes` sets a rate, and `clients` write as fast as they are answered");
+    }
 
     const int64_t us = s->client_timeout.us;
     if (scenario_time_is_set(&s->client_timeout) && (us < 1000 || us > TIMEOUT_MAX_US)) {

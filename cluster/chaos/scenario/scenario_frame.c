@@ -220,7 +220,7 @@ static void complete_exercise(struct scenario *s)
     add_safety_properties(s);
 
     /* A file that measures something gets Raft at its own speed. */
-    const bool measures = s->faults_count > 0 || s->writes + s->reads > 0;
+    const bool measures = s->faults_count > 0 || scenario_asks_workload(s);
     if (scenario_is_timed(s) || (!measures && !scenario_time_is_set(&s->link_latency))) {
         slow_down(s);
     }

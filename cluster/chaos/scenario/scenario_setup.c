@@ -30,7 +30,7 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
     const bool holds_timers = raft_only(t) && s->lesson == 0 && !scenario_is_timed(s);
 
     /* A file that measures something needs all of its chance. */
-    const bool measures = s->faults_count > 0 || s->writes + s->reads > 0 || s->link_jitter.us > 0;
+    const bool measures = s->faults_count > 0 || scenario_asks_workload(s) || s->link_jitter.us > 0;
 
     /* Thousands of seeds are played, and nobody looks at their logs. */
     const bool traces_logs = s->raft_trace || !scenario_is_seed(s);

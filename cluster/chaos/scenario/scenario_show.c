@@ -110,6 +110,9 @@ static json_t *settings_json(const struct scenario *s)
                             "writes", (int)scenario_writes(s), "reads", (int)s->reads, "read",
                             s->read == SCENARIO_READ_LOCAL ? "local" : "linearizable", "exact",
                             s->exact, "lose_quorum", s->lose_quorum));
+    if (s->clients > 0) {
+        json_object_set_new(settings, "clients", json_integer(s->clients));
+    }
 
     add_text(settings, "link_latency", s->link_latency.text);
     add_text(settings, "link_jitter", s->link_jitter.text);

@@ -1,5 +1,6 @@
 rehome_library(figures PURE
     SOURCES
+        catch_up.c
         client_figures.c
         clients.c
         dropped_calls.c
@@ -27,6 +28,7 @@ rehome_library(figures PURE
         site_state.c
         staleness.c
         stalls.c
+        throughput.c
         timings.c
         tradeoff.c
         waits.c

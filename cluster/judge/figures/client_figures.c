@@ -131,6 +131,12 @@ static void take_done(struct client_figures *c, const struct event *e)
     struct waits_operation *write = waits_find(&c->writes, event_operation_done_operation(e));
     struct waits_operation *read = waits_find(&c->reads, event_operation_done_operation(e));
 
+    if (event_operation_done_operation(e) == 0) {
+        waits_add(&c->reads, event_operation_done_request(e), e->at.us);
+        read = &c->reads.at[c->reads.n - 1];
+        read->is_sample = true;
+    }
+
     if (write != NULL) {
         write->done_us = e->at.us;
     } else if (read != NULL) {
@@ -146,6 +152,8 @@ const struct request *client_figures_take(struct client_figures *c, const struct
         return NULL;
     }
 
+    throughput_take(&c->write_rate, &c->read_rate, e);
+
     struct request *r = request_log_take(&c->log, e);
     if (r != NULL) {
         take_request(c, r);
@@ -155,6 +163,8 @@ const struct request *client_figures_take(struct client_figures *c, const struct
         take_due(c, e);
     } else if (e->kind == EVENT_OPERATION_DONE) {
         take_done(c, e);
+    } else if (e->kind == EVENT_LOAD_WAITED) {
+        waits_add_group(event_load_is_of_reads(e) ? &c->reads : &c->writes, e);
     } else if (e->kind == EVENT_FAULT && !event_fault_is_outside(e) && c->at_fault.at == NULL) {
         begin_excerpt(&c->at_fault, &c->log, c->log.n);
     }
@@ -172,6 +182,8 @@ void client_figures_deinit(struct client_figures *c)
 {
     waits_deinit(&c->writes);
     waits_deinit(&c->reads);
+    throughput_deinit(&c->write_rate);
+    throughput_deinit(&c->read_rate);
     request_log_deinit(&c->log);
     staleness_deinit(&c->staleness);
 

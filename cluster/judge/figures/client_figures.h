@@ -5,6 +5,7 @@
 
 #include "cluster/judge/figures/request_log.h"
 #include "cluster/judge/figures/staleness.h"
+#include "cluster/judge/figures/throughput.h"
 #include "cluster/judge/figures/waits.h"
 
 #define CLIENT_FIGURES_AROUND ((size_t)120) /* requests that are kept on each side of a moment */
@@ -21,6 +22,7 @@ struct client_figures {
     int64_t illegal; /* the number of a read that REG-3 refuses, if known before its answer */
 
     struct waits writes, reads;
+    struct throughput write_rate, read_rate;
     uint64_t requests, stale_reads;                      /* also those off the schedules */
     uint64_t asked_reads, answered_reads, refused_reads; /* likewise */
     bool has_own_reads;                                  /* of a step or a user */

@@ -206,3 +206,30 @@ struct replication_sum replication_sum(const struct replication *r, int64_t from
     }
     return sum;
 }
+
+int64_t replication_median_lag(const struct replication *r, int64_t from_us, int64_t until_us)
+{
+    struct percentile_weighted *lags = memory_new(r->n + 1, sizeof *lags);
+    size_t n = 0;
+    uint64_t total_us = 0;
+
+    for (size_t i = 0; i < r->n; i++) {
+        const struct replication_sample *s = &r->samples[i];
+        const int64_t begin_us = max(s->at_us, from_us);
+        const int64_t end_us = i + 1 < r->n ? min(s[1].at_us, until_us) : until_us;
+        int64_t lag = REPLICATION_UNKNOWN;
+        for (size_t v = 1; v <= NODES_MAX; v++) {
+            lag = max(lag, s->last[v]);
+        }
+
+        if (end_us > begin_us && lag != REPLICATION_UNKNOWN) {
+            lags[n++] = (struct percentile_weighted){lag, (uint64_t)(end_us - begin_us)};
+            total_us += (uint64_t)(end_us - begin_us);
+        }
+    }
+
+    percentile_sort_weighted(lags, n);
+    const int64_t median = n > 0 ? percentile_of_weighted(lags, total_us, 50) : REPLICATION_UNKNOWN;
+    free(lags);
+    return median;
+}

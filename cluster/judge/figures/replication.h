@@ -48,6 +48,9 @@ struct replication_sample replication_slice(const struct replication *r, int64_t
                                             int64_t until_us);
 struct replication_sum replication_sum(const struct replication *r, int64_t from_us,
                                        int64_t until_us);
+/* The lag of the slowest follower that half of that time does not exceed; may be
+ * REPLICATION_UNKNOWN. */
+int64_t replication_median_lag(const struct replication *r, int64_t from_us, int64_t until_us);
 /* TIMINGS_NONE without commits. */
 int64_t replication_mean_us(const struct replication_sample *sample);
 

@@ -1,13 +1,12 @@
-/* waits: what the workload's client waited for the operations of one schedule, and how stale its
- * reads were (docs/reference/sweep.md).
+/* waits: what the workload's client waited for the operations of a schedule or a load, and how
+ * stale its reads were (docs/reference/sweep.md).
  *
  * An operation waits from when it was due until it succeeds, or else until the end of the run. So a
  * slow time weighs as much as it lasts. */
 #ifndef CLUSTER_JUDGE_FIGURES_WAITS_H
 #define CLUSTER_JUDGE_FIGURES_WAITS_H
 
-#include <stddef.h>
-#include <stdint.h>
+#include "node/base/event.h"
 
 #define WAITS_AGES 18
 
@@ -16,15 +15,26 @@ struct waits_operation {
     int64_t due_us;
     int64_t done_us; /* INT64_MAX: it has not succeeded */
 
+    bool is_sample; /* of a load: it tells of staleness, and a group has its wait */
+
     /* Of a read that has succeeded; otherwise -1. */
     int64_t stale_us; /* also -1 if it was not stale */
     int64_t age_us;   /* of the newest acknowledged write when it began; -1 without one */
+};
+
+/* Operations of a load that ended at about the same time, after about the same wait. */
+struct waits_group {
+    int64_t done_us, longest_us;
+    uint32_t spread_us; /* the longest wait, less the mean */
+    uint32_t n;
 };
 
 /* Begins as all zero. */
 struct waits {
     struct waits_operation *at;
     size_t n, room;
+    struct waits_group *groups;
+    size_t groups_n, groups_room;
 };
 
 /* The reads that began at about the same time after the acknowledgement of a write. */
@@ -33,7 +43,8 @@ struct waits_age {
 };
 
 struct waits_sum {
-    uint64_t operations, succeeded;
+    uint64_t operations;
+    uint64_t succeeded;    /* of a load, only those of its sample */
     int64_t p50, p99, max; /* us; TIMINGS_NONE without operations */
 
     /* Of reads. */
@@ -46,6 +57,8 @@ struct waits_sum {
 int64_t waits_age_us(size_t nth);
 
 void waits_add(struct waits *w, int64_t number, int64_t due_us);
+/* `e` is a load_waited. */
+void waits_add_group(struct waits *w, const struct event *e);
 /* NULL if there is no such operation. */
 struct waits_operation *waits_find(const struct waits *w, int64_t number);
 /* Of the operations that wait at any moment from `from_us` until just before `until_us`. If that

@@ -20,6 +20,7 @@ rehome_library(judgement
         words/ending_reason.c
         words/short_timers.c
         words/summary.c
+        words/summary_load.c
     USES base proto check figures text store reader pieces
     PACKAGES jansson)
 

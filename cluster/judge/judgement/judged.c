@@ -21,6 +21,7 @@
 #include "node/base/minmax.h"
 #include "node/base/stamp.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -537,6 +538,28 @@ static void add_reads(json_t *o, const struct waits_sum *r)
     json_object_set_new(o, "reads_by_age", ages);
 }
 
+static json_t *if_measured(double value)
+{
+    return value >= 0 ? json_real(round(value * 100) / 100) : json_null();
+}
+
+static void add_load(json_t *o, const struct run_figures *f)
+{
+    const int64_t us = catch_up_us(&f->catch_up);
+    json_object_set_new(o, "lag_p50", if_known(f->median_lag));
+    json_object_set_new(o, "catch_up_us", if_known(us));
+    json_object_set_new(o, "catch_up_ms", if_known(us >= 0 ? us / 1000 : us));
+
+    json_object_set_new(o, "writes_per_s", if_measured(throughput_per_s(&f->write_rate)));
+    json_object_set_new(o, "reads_per_s", if_measured(throughput_per_s(&f->read_rate)));
+    json_object_set_new(o, "commands_per_entry", if_measured(throughput_per_entry(&f->write_rate)));
+    json_object_set_new(o, "sampled",
+                        json_boolean(f->client.write_rate.is_load || f->client.read_rate.is_load));
+    json_object_set_new(o, "generator_bound",
+                        json_boolean(throughput_is_generator_bound(&f->write_rate) ||
+                                     throughput_is_generator_bound(&f->read_rate)));
+}
+
 static json_t *replication_json(const struct judged *j)
 {
     const struct topology *t = j->run.history.topology;
@@ -562,6 +585,7 @@ static json_t *replication_json(const struct judged *j)
     json_object_set_new(o, "write_p99_us", if_known(w->p99));
     json_object_set_new(o, "write_max_us", if_known(w->max));
     add_reads(o, &j->figures.read);
+    add_load(o, &j->figures);
     return o;
 }
 

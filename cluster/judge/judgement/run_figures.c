@@ -146,7 +146,8 @@ static void count_era(struct run_figures *f, const struct event *e)
 static void note_election(struct run_figures *f, const struct event *e)
 {
     if (e->kind == EVENT_RAFT_STATE && event_raft_state_state(e) == RAFT_STATE_CANDIDATE &&
-        f->client.writes.n + f->client.reads.n > 0 && f->election_us == 0) {
+        f->client.writes.n + f->client.writes.groups_n + f->client.reads.n > 0 &&
+        f->election_us == 0) {
         f->election_us = e->at.us;
     }
 }
@@ -206,6 +207,9 @@ static void take_event(struct run_figures *f, const struct event *e)
     take_client(f, e);
     note_election(f, e);
     replication_take(&f->replication, &f->effects.state, e);
+    if (!event_is_fault(e) || f->has_begun) {
+        catch_up_take(&f->catch_up, f->effects.state.topology, e);
+    }
 
     if (f->effects.state.changed_n > 0 || f->effects.state.control != control) {
         add_sample(f, e->at.us);
@@ -265,6 +269,16 @@ static void sum_replication(struct run_figures *f)
     f->replicated = replication_sum(&f->replication, from_us, until_us);
     f->written = waits_sum(&f->client.writes, from_us, until_us, f->end_us);
     f->read = waits_sum(&f->client.reads, from_us, until_us, f->end_us);
+    f->write_rate = throughput_slice(&f->client.write_rate, from_us, until_us);
+    f->read_rate = throughput_slice(&f->client.read_rate, from_us, until_us);
+
+    /* The quiet time before and after a load would hide its lag. */
+    const struct throughput *load = &f->client.write_rate;
+    if (load->is_load) {
+        from_us = max(from_us, load->at[0].at_us);
+        until_us = min(until_us, load->at[load->n - 1].at_us);
+    }
+    f->median_lag = replication_median_lag(&f->replication, from_us, min(until_us, f->end_us));
 }
 
 void run_figures_finish(struct run_figures *f)

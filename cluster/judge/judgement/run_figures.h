@@ -4,6 +4,7 @@
 #define CLUSTER_JUDGE_JUDGEMENT_RUN_FIGURES_H
 
 #include "cluster/judge/check/history/history.h"
+#include "cluster/judge/figures/catch_up.h"
 #include "cluster/judge/figures/client_figures.h"
 #include "cluster/judge/figures/clients.h"
 #include "cluster/judge/figures/dropped_calls.h"
@@ -43,11 +44,14 @@ struct run_figures {
     uint32_t eras;     /* how often a recovery or a restore replaced the registry */
     struct run_details details;
     struct replication replication;
+    struct catch_up catch_up;
     struct client_figures client;
     struct raft_story *story; /* NULL unless the cluster has only Raft */
     /* From the first fault to the end of the last; without faults, of the whole run. */
     struct replication_sum replicated;
+    int64_t median_lag;
     struct waits_sum written, read;
+    struct throughput_sample write_rate, read_rate;
 
     /* The remaining fields are private. */
     struct tradeoff_counter counter;

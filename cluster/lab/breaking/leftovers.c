@@ -10,8 +10,7 @@
 #include "cluster/terminal/tick.h"
 #include "node/base/design.h"
 #include "node/base/proc_set.h"
-#include "node/base/workload_key.h"
-#include "node/process/workload.h"
+#include "node/process/workload_request.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -42,10 +41,12 @@ static void read_key(struct operator_ask *ask, struct proc_id node, uint32_t key
     ask->question.kind = MSG_OP_COMMAND;
     read->verb = OP_VERB_READ;
 
-    if (key < WORKLOAD_RANKS) {
-        snprintf(read->number, sizeof read->number, WORKLOAD_KEY_FORWARD "%u", key);
+    char name[NUMBER_LEN];
+    workload_request_name(key, name);
+    if (workload_request_is_forward(key)) {
+        snprintf(read->number, sizeof read->number, "%s", name);
     } else {
-        snprintf(read->text, sizeof read->text, WORKLOAD_KEY_SETTING "%u", key - WORKLOAD_RANKS);
+        snprintf(read->text, sizeof read->text, "%s", name);
     }
 }
 
@@ -95,7 +96,7 @@ static void find_keys(struct operator_client *o, const struct cluster *c, struct
             ret->all_read = false;
         } else if (ask->answer.op_done.text[0] == '\0') {
             continue;
-        } else if (key < WORKLOAD_RANKS || has_publisher) {
+        } else if (workload_request_is_forward(key) || has_publisher) {
             ret->found[ret->n++] = *ask;
         } else {
             ret->stuck = true;

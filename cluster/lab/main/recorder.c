@@ -15,6 +15,7 @@
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sysexits.h>
+#include <time.h>
 #include <unistd.h>
 
 #define FOLLOW_MS 250
@@ -97,6 +98,13 @@ static struct budget_watch *watch_budget(struct program *p)
     return budget_watch_new(driver_loop(p->driver), folder, p->topology);
 }
 
+static struct duration busy_time(void)
+{
+    struct timespec used = {0};
+    clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+    return (struct duration){used.tv_sec * 1000000 + used.tv_nsec / 1000};
+}
+
 int main(int argc, char **argv)
 {
     static struct main_options options;
@@ -106,6 +114,7 @@ int main(int argc, char **argv)
     int code = open_files(&p, &options, &options.topology);
     if (code == EX_OK) {
         recorder_init(&p.recorder, &options.topology, driver_world(p.driver));
+        p.recorder.workload.busy = busy_time;
         struct process process = recorder_entries(&p.recorder);
         main_end_when(p.driver, &p.recorder.ended);
 

@@ -62,6 +62,8 @@ static const char *const released_words[EVENT_COUNT] = {
 static const char *const epoch_words[EVENT_COUNT] = {[EVENT_FAULT] = "id",
                                                      [EVENT_HEAL] = "id",
                                                      [EVENT_RAFT_COMMITS] = "commits",
+                                                     [EVENT_LOAD_ANSWERED] = "entries",
+                                                     [EVENT_LOAD_WAITED] = "spread_us",
                                                      [EVENT_RAFT_LOG] = "compacted",
                                                      [EVENT_RAFT_ENTRY] = "type",
                                                      [EVENT_RAFT_ASK] = "last_term",

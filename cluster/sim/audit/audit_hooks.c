@@ -3,6 +3,7 @@
 #include "cluster/sim/audit/audit_parts.h"
 
 #include "node/base/plural.h"
+#include "node/base/workload_key.h"
 #include "node/replica/member_read.h"
 #include "node/replica/replica_fsm.h"
 #include "node/replica/replica_seam.h"
@@ -59,7 +60,7 @@ static void judge_writes(struct audit_node *n, const struct msg_propose *batch,
                 "with the result %s",
                 audit_node_name(n, batch->origin.v), command_text((enum command)c->kind),
                 c->device.v, n->name, reason_text((enum reason)answer->results[i].reason));
-        } else if (answer->results[i].reason == REASON_NONE) {
+        } else if (answer->results[i].reason == REASON_NONE && !workload_key_is_load(c->number)) {
             snprintf(text, sizeof text, "%s%s%s", c->number, forward ? "=" : "", c->text);
             writes++;
         }

@@ -5,4 +5,4 @@ rehome_library(bench
         bench_load.c
         bench_machine.c
         bench_site.c
-    USES lifecycle)
+    USES lifecycle process_recorder)

@@ -7,6 +7,7 @@
 #include "node/base/percentile.h"
 #include "node/base/proc_set.h"
 #include "node/base/workload_key.h"
+#include "node/process/generator.h"
 #include "node/replica/member.h"
 #include "node/runtime/driver.h"
 
@@ -22,14 +23,8 @@
 /* Nodes log no event for the workload's keys. */
 #define KEY   WORKLOAD_KEY_FORWARD "0"
 #define VALUE "12345678"
-/* The id of a reader's request is its counter times this, plus the number of the client. */
-#define ID_CLIENTS (MEMBER_READS_MAX + 1)
-
-struct request {
-    uint64_t counter; /* 0: this client has no request outstanding */
-    int64_t due_us;
-    bool refused;
-};
+/* The id of a reader's request is its number times this, plus its slot. */
+#define ID_SLOTS MEMBER_READS_MAX
 
 struct bench_load {
     struct driver *driver;
@@ -38,27 +33,27 @@ struct bench_load {
     struct bench_load_result result;
     bool up;
     enum link link;
-    uint32_t clients;
-    uint32_t client; /* the one that sent the last request */
-    uint32_t sent;
-    uint64_t counter;
-    int64_t poll_us;          /* when to retry refused requests and check for the end of the run */
-    struct request *requests; /* by client; a phone's number is that of its device */
+    struct generator generator;
+    struct generator_operation
+        *slots; /* a phone's slot is one less than the number of its device */
+    uint32_t slots_n;
+    bool has_begun;
+    int64_t poll_us; /* when to check for the end of the run */
     int64_t *took_us;
     struct msg out;
 };
 
-static void make_registration(struct bench_load *l, uint32_t phone)
+static void make_registration(struct bench_load *l, struct generator_request r)
 {
     l->out.kind = MSG_STATION_REGISTER;
-    l->out.correlation = phone;
+    l->out.correlation = r.slot + 1;
     l->out.station_register =
-        (struct msg_station_register){.device = {phone}, .counter = l->counter};
+        (struct msg_station_register){.device = {r.slot + 1}, .counter = r.number};
 }
 
-static void make_command(struct bench_load *l, uint32_t client)
+static void make_command(struct bench_load *l, struct generator_request r)
 {
-    const uint64_t id = l->counter * ID_CLIENTS + client;
+    const uint64_t id = r.number * ID_SLOTS + r.slot;
     l->out.kind = MSG_OP_COMMAND;
     l->out.correlation = 0;
 
@@ -73,81 +68,33 @@ static void make_command(struct bench_load *l, uint32_t client)
     }
 }
 
-static void send_request(struct bench_load *l, uint32_t client)
+static void send_request(void *self, struct instant, struct proc_id node,
+                         struct generator_request r)
 {
-    l->requests[client].counter = ++l->counter;
-    l->requests[client].refused = false;
-
+    struct bench_load *l = self;
     if (l->plan.request == BENCH_REGISTER) {
-        make_registration(l, client);
+        make_registration(l, r);
     } else {
-        make_command(l, client);
+        make_command(l, r);
     }
-    world_send(driver_world(l->driver), l->link, l->plan.node, &l->out);
+    world_send(driver_world(l->driver), l->link, node, &l->out);
 }
 
-/* When the next request is due; INT64_MAX if none may be sent now. */
-static int64_t next_due(const struct bench_load *l)
-{
-    if (!l->up || l->sent == l->plan.count || l->sent - l->result.done == l->plan.clients) {
-        return INT64_MAX;
-    }
-    if (l->plan.per_s == 0) {
-        return 0;
-    }
-    return l->result.began_us + l->sent * SECOND_US / l->plan.per_s;
-}
-
-static void send_due(struct bench_load *l, int64_t now_us)
-{
-    if (l->sent == 0) {
-        l->result.began_us = now_us;
-    }
-    if (l->plan.for_us != 0 && now_us - l->result.began_us >= l->plan.for_us) {
-        l->plan.count = l->sent;
-    }
-
-    for (; next_due(l) <= now_us; l->sent++) {
-        do {
-            l->client = l->client % l->clients + 1;
-        } while (l->requests[l->client].counter != 0);
-        l->requests[l->client].due_us = l->plan.per_s == 0 ? now_us : next_due(l);
-        send_request(l, l->client);
-    }
-
-    if (l->result.done == l->plan.count) {
-        driver_stop(l->driver);
-    }
-}
-
-static void resend(struct bench_load *l, bool all)
-{
-    for (uint32_t client = 1; client <= l->clients && l->up; client++) {
-        if (l->requests[client].counter != 0 && (all || l->requests[client].refused)) {
-            send_request(l, client);
-        }
-    }
-}
-
-static struct request *request_of(struct bench_load *l, uint64_t client, uint64_t counter)
-{
-    bool outstanding = client <= l->clients && l->requests[client].counter == counter;
-    return outstanding ? &l->requests[client] : NULL;
-}
-
-/* The request that a message answers, or NULL. */
-static struct request *request_answered_by(struct bench_load *l, const struct msg *m)
+/* The request that a message answers. Its number is 0 if there is none. */
+static struct generator_request request_answered_by(const struct msg *m)
 {
     if (m->kind == MSG_STATION_REGISTERED) {
-        return request_of(l, m->station_registered.device.v, m->station_registered.counter);
+        return (struct generator_request){m->station_registered.device.v - 1,
+                                          m->station_registered.counter};
     }
     if (m->kind == MSG_STATION_REFUSED) {
-        return request_of(l, m->station_refused.device.v, m->station_refused.counter);
+        return (struct generator_request){m->station_refused.device.v - 1,
+                                          m->station_refused.counter};
     }
     if (m->kind == MSG_OP_DONE) {
-        return request_of(l, m->op_done.id % ID_CLIENTS, m->op_done.id / ID_CLIENTS);
+        return (struct generator_request){m->op_done.id % ID_SLOTS, m->op_done.id / ID_SLOTS};
     }
-    return NULL;
+    return (struct generator_request){0};
 }
 
 /* A read counts only if it gives the value. A local one may come before the write. */
@@ -160,61 +107,86 @@ static bool is_refusal(const struct bench_load *l, const struct msg *m)
            (l->plan.request != BENCH_WRITE && strcmp(m->op_done.text, VALUE) != 0);
 }
 
-static void on_message(void *self, struct instant now, enum link, struct proc_id,
+static void on_message(void *self, struct instant now, enum link, struct proc_id peer,
                        const struct msg *m)
 {
     struct bench_load *l = self;
-
-    struct request *r = request_answered_by(l, m);
-    if (r == NULL) {
+    const struct generator_request r = request_answered_by(m);
+    if (r.number == 0 || !l->has_begun) {
         return;
     }
 
+    struct duration waited;
     if (is_refusal(l, m)) {
-        r->refused = true;
+        generator_fail(&l->generator, now, peer, r);
         l->result.refused++;
-        l->poll_us = min(l->poll_us, now.us + RETRY_US);
-    } else {
-        r->counter = 0;
-        l->took_us[l->result.done++] = now.us - r->due_us;
+    } else if (generator_succeed(&l->generator, now, peer, r, &waited)) {
+        l->took_us[l->result.done++] = waited.us;
         l->result.ended_us = now.us;
-        send_due(l, now.us);
+        l->poll_us = 0;
+    }
+}
+
+static void set_link(struct bench_load *l, enum link link, struct proc_id peer, bool up)
+{
+    if (link == l->link && proc_id_eq(peer, l->plan.node)) {
+        l->up = up;
+        l->poll_us = 0;
+        generator_disconnect(&l->generator, peer);
     }
 }
 
 static void on_up(void *self, struct instant, enum link link, struct proc_id peer)
 {
-    struct bench_load *l = self;
-    if (link == l->link && proc_id_eq(peer, l->plan.node)) {
-        l->up = true;
-        resend(l, true);
-    }
+    set_link(self, link, peer, true);
 }
 
 static void on_down(void *self, struct instant, enum link link, struct proc_id peer, enum reason)
 {
-    struct bench_load *l = self;
-    if (link == l->link && proc_id_eq(peer, l->plan.node)) {
-        l->up = false;
-    }
+    set_link(self, link, peer, false);
 }
 
 static struct instant on_deadline(const void *self)
 {
     const struct bench_load *l = self;
-    return instant_min((struct instant){next_due(l)}, (struct instant){l->poll_us});
+    return instant_min(generator_deadline(&l->generator), (struct instant){l->poll_us});
+}
+
+/* The run's clock starts once the node is connected. */
+static void begin(struct bench_load *l, struct instant now)
+{
+    l->has_begun = true;
+    l->result.began_us = now.us;
+    generator_begin(&l->generator, &(struct generator_config){.slots = l->slots,
+                                                              .slots_n = l->slots_n,
+                                                              .clients = l->plan.clients,
+                                                              .rate = l->plan.per_s,
+                                                              .count = l->plan.count,
+                                                              .first = now,
+                                                              .window = UINT32_MAX,
+                                                              .rest = {RETRY_US},
+                                                              .context = l,
+                                                              .send = send_request});
+}
+
+static bool is_complete(const struct bench_load *l)
+{
+    return l->has_begun && generator_is_over(&l->generator);
 }
 
 static void on_tick(void *self, struct instant now)
 {
     struct bench_load *l = self;
-    if (now.us >= l->poll_us) {
-        l->poll_us = now.us + POLL_US;
-        resend(l, false);
+    l->poll_us = now.us + POLL_US;
+    if (l->up && !l->has_begun) {
+        begin(l, now);
+    }
+    if (l->has_begun && l->plan.for_us != 0 && now.us - l->result.began_us >= l->plan.for_us) {
+        generator_stop(&l->generator, now);
     }
 
-    send_due(l, now.us);
-    if (tick_interrupted() || now.us - l->result.ended_us > SILENCE_US) {
+    (void)generator_tick(&l->generator, now, l->up ? proc_set_of(l->plan.node) : 0);
+    if (is_complete(l) || tick_interrupted() || now.us - l->result.ended_us > SILENCE_US) {
         driver_stop(l->driver);
     }
 }
@@ -242,9 +214,9 @@ static struct bench_load *replace(const struct bench_site *site, struct proc_id 
     }
 
     l->link = link;
-    l->clients = clients;
-    l->counter = COUNTER_FIRST;
-    l->requests = memory_new(l->clients + 1, sizeof *l->requests);
+    l->generator.number = COUNTER_FIRST;
+    l->slots_n = clients;
+    l->slots = memory_new(clients, sizeof *l->slots);
     l->took_us = memory_new(BENCH_LOAD_MAX, sizeof *l->took_us);
     return l;
 }
@@ -264,7 +236,7 @@ struct bench_load *bench_load_new_readers(const struct bench_site *site)
 void bench_load_free(struct bench_load **load)
 {
     driver_free(&(*load)->driver);
-    free((*load)->requests);
+    free((*load)->slots);
     free((*load)->took_us);
     free(*load);
     *load = NULL;
@@ -280,8 +252,8 @@ struct bench_load_result bench_load_run(struct bench_load *l, const struct bench
                                     .deadline = on_deadline,
                                     .tick = on_tick};
 
-    ASSERT(plan->clients <= l->clients);
-    ASSERT(plan->count <= BENCH_LOAD_MAX);
+    ASSERT(plan->clients <= l->slots_n);
+    ASSERT(plan->count > 0 && plan->count <= BENCH_LOAD_MAX);
 
     if (!proc_id_eq(plan->node, l->plan.node)) {
         if (proc_id_some(l->plan.node)) {
@@ -292,12 +264,13 @@ struct bench_load_result bench_load_run(struct bench_load *l, const struct bench
     }
 
     l->plan = *plan;
-    l->sent = 0;
+    l->has_begun = false;
+    l->poll_us = 0;
     l->result = (struct bench_load_result){.ended_us = tick_now_us()};
     err_ignore(driver_run(l->driver, &process), "a client has nothing stored");
 
     const uint32_t n = l->result.done;
-    if (n < l->plan.count) {
+    if (!is_complete(l)) {
         if (tick_interrupted()) {
             exit(outcome_error(OUTCOME_INTERRUPTED, NULL, "interrupted"));
         }

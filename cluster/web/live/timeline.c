@@ -1,6 +1,7 @@
 #include "cluster/web/live/timeline.h"
 
 #include "cluster/judge/figures/replication.h"
+#include "cluster/judge/figures/throughput.h"
 #include "cluster/web/live/frame_json.h"
 #include "node/base/memory.h"
 #include "node/base/minmax.h"
@@ -24,6 +25,7 @@ struct timeline {
     size_t moments_n, moments_cap, faults_n;
     uint64_t version;
     struct replication replication;
+    struct throughput writes, reads;
 };
 
 struct timeline *timeline_new(void)
@@ -38,6 +40,8 @@ void timeline_free(struct timeline **timeline)
     free((*timeline)->moments);
     free((*timeline)->faults);
     replication_deinit(&(*timeline)->replication);
+    throughput_deinit(&(*timeline)->writes);
+    throughput_deinit(&(*timeline)->reads);
     free(*timeline);
     *timeline = NULL;
 }
@@ -103,6 +107,7 @@ void timeline_note(struct timeline *c, const struct site_state *s, const struct 
     }
     note_moment(c, s, e->at.us);
     replication_take(&c->replication, s, e);
+    throughput_take(&c->writes, &c->reads, e);
 }
 
 void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_us)
@@ -122,6 +127,8 @@ void timeline_rewind(struct timeline *c, const struct site_state *s, int64_t at_
     }
     note_moment(c, s, at_us);
     replication_rewind(&c->replication, at_us);
+    throughput_rewind(&c->writes, at_us);
+    throughput_rewind(&c->reads, at_us);
     c->version++;
 }
 
@@ -235,6 +242,28 @@ static json_t *slice_json(const struct topology *t, const struct replication_sam
                      (json_int_t)s->longest_us, "lag", lag);
 }
 
+/* A schedule has too few writes for a chart of their rate. */
+static json_t *load_json(const struct throughput *t, int64_t from_us, int64_t until_us,
+                         int64_t step_us)
+{
+    json_t *slices = json_array();
+    for (int64_t at_us = from_us - from_us % step_us; t->is_load && at_us <= until_us;
+         at_us += step_us) {
+        const struct throughput_sample s =
+            throughput_slice(t, max(at_us, from_us), at_us + step_us);
+        if (s.timed > 0 || (s.offered_us > 0 && s.succeeded == 0)) {
+            json_array_append_new(
+                slices,
+                json_pack("{s:I, s:o?, s:I, s:I, s:I}", "at_us", (json_int_t)s.at_us, "per_s",
+                          s.offered_us > 0 ? json_integer((json_int_t)throughput_per_s(&s)) : NULL,
+                          "timed", (json_int_t)s.timed, "mean_us",
+                          (json_int_t)max(throughput_mean_us(&s), INT64_C(0)), "longest_us",
+                          (json_int_t)s.longest_us));
+        }
+    }
+    return slices;
+}
+
 json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,
                              int64_t until_us)
 {
@@ -254,5 +283,7 @@ json_t *timeline_replication(const struct timeline *c, const struct topology *t,
         }
         last = s;
     }
-    return json_pack("{s:I, s:o}", "step_us", (json_int_t)step_us, "slices", slices);
+    return json_pack("{s:I, s:o, s:o, s:o}", "step_us", (json_int_t)step_us, "slices", slices,
+                     "writes", load_json(&c->writes, from_us, until_us, step_us), "reads",
+                     load_json(&c->reads, from_us, until_us, step_us));
 }

@@ -1,5 +1,6 @@
 #include "cluster/web/page/report_replication.h"
 
+#include "cluster/judge/judgement/words/summary_load.h"
 #include "cluster/web/page/chart.h"
 #include "cluster/web/page/page.h"
 #include "node/base/memory.h"
@@ -24,6 +25,16 @@ struct drawing {
     struct replication_sum whole;
     struct replication_sample slices[SLICES];
 };
+
+/* The latencies of a slice; `mean_us` is negative if it has none. */
+struct dot {
+    int64_t mean_us, longest_us;
+};
+
+static int slice_x(int nth)
+{
+    return PLOT_LEFT + nth * SLICE_WIDTH + SLICE_WIDTH / 2;
+}
 
 static void shade_faults(FILE *f, const struct drawing *d)
 {
@@ -69,10 +80,15 @@ static int latency_y(int64_t us, int decades)
     return BOTTOM - (int)lround(decades_of(us) * HEIGHT / decades);
 }
 
-static void draw_latency(FILE *f, const struct drawing *d)
+static void draw_dots(FILE *f, const struct drawing *d, const char *title,
+                      const struct dot all[SLICES])
 {
-    const int decades = (int)decades_of(d->whole.commit_max) + 1;
-    begin_chart(f, d, "Commit latency: a dot at the mean, a line up to the worst");
+    int decades = 1;
+    for (int i = 0; i < SLICES; i++) {
+        decades = max(decades, (int)decades_of(all[i].longest_us) + 1);
+    }
+
+    begin_chart(f, d, title);
     for (int i = 0; i <= decades; i++) {
         draw_level(f, BOTTOM - i * HEIGHT / decades, pow(10, i) * LATENCY_LEAST_US / 1000, " ms");
     }
@@ -81,17 +97,108 @@ static void draw_latency(FILE *f, const struct drawing *d)
         fprintf(f, "<path stroke=\"var(--ink)\" stroke-linecap=round %s d=\"",
                 dots ? "stroke-width=3" : "opacity=.45");
         for (int i = 0; i < SLICES; i++) {
-            const struct replication_sample *s = &d->slices[i];
-            const int y = latency_y(replication_mean_us(s), decades);
-            if (s->commits > 0) {
-                fprintf(f, "M%d %dV%d", PLOT_LEFT + i * SLICE_WIDTH + SLICE_WIDTH / 2, y,
-                        dots ? y : latency_y(s->longest_us, decades));
+            const int y = latency_y(all[i].mean_us, decades);
+            if (all[i].mean_us >= 0) {
+                fprintf(f, "M%d %dV%d", slice_x(i), y,
+                        dots ? y : latency_y(all[i].longest_us, decades));
             }
         }
         fputs("\"/>", f);
     }
     fputs("</svg></div>", f);
 }
+
+static void draw_latency(FILE *f, const struct drawing *d)
+{
+    struct dot all[SLICES];
+    for (int i = 0; i < SLICES; i++) {
+        all[i] = (struct dot){replication_mean_us(&d->slices[i]), d->slices[i].longest_us};
+    }
+    draw_dots(f, d, "Commit latency: a dot at the mean, a line up to the worst", all);
+}
+
+/* -- A load. -- */
+
+static struct throughput_sample load_slice(const struct drawing *d, const struct throughput *t,
+                                           int nth)
+{
+    return throughput_slice(t, plot_time(d->span, nth * SLICE_WIDTH),
+                            plot_time(d->span, (nth + 1) * SLICE_WIDTH));
+}
+
+/* The least of 1, 2 or 5 times a power of ten that is not below a number. */
+static double round_up(double n)
+{
+    const double power = pow(10, floor(log10(fmax(n, 1))));
+    static const double factors[] = {1, 2, 5};
+    for (size_t i = 0; i < sizeof factors / sizeof factors[0]; i++) {
+        if (n <= factors[i] * power) {
+            return factors[i] * power;
+        }
+    }
+    return 10 * power;
+}
+
+static void draw_rate(FILE *f, const struct drawing *d, const struct throughput *t,
+                      const char *title)
+{
+    double rates[SLICES];
+    double most = 0;
+    for (int i = 0; i < SLICES; i++) {
+        const struct throughput_sample s = load_slice(d, t, i);
+        rates[i] = throughput_per_s(&s);
+        most = fmax(most, rates[i]);
+    }
+    most = round_up(most);
+
+    begin_chart(f, d, title);
+    for (int i = 0; i <= 2; i++) {
+        draw_level(f, BOTTOM - i * HEIGHT / 2, most * i / 2, "");
+    }
+
+    char verb = 'M';
+    fputs("<path fill=none stroke-width=1.5 stroke=\"var(--ink)\" d=\"", f);
+    for (int i = 0; i < SLICES; i++) {
+        if (rates[i] >= 0) {
+            fprintf(f, "%c%d %ld", verb, slice_x(i), BOTTOM - lround(rates[i] * HEIGHT / most));
+            verb = 'L';
+        }
+    }
+    fputs("\"/></svg></div>", f);
+}
+
+static void draw_load(FILE *f, const struct drawing *d, const struct throughput *t,
+                      const char *rate_title, const char *wait_title)
+{
+    if (!t->is_load) {
+        return;
+    }
+
+    struct dot all[SLICES];
+    for (int i = 0; i < SLICES; i++) {
+        const struct throughput_sample s = load_slice(d, t, i);
+        all[i] = (struct dot){throughput_mean_us(&s), s.longest_us};
+    }
+    draw_rate(f, d, t, rate_title);
+    draw_dots(f, d, wait_title, all);
+}
+
+static void write_load(FILE *f, const struct drawing *d)
+{
+    const struct run_figures *all = &d->judged->figures;
+    json_t *text = summary_load(all);
+    if (json_string_length(text) > 0) {
+        fprintf(f, "<p>%s</p>", json_string_value(text));
+    }
+    json_decref(text);
+
+    draw_load(f, d, &all->client.write_rate, "Throughput: writes acknowledged a second",
+              "Wait for a write: a dot at the mean, a line up to the worst");
+    draw_load(f, d, &all->client.read_rate, "Throughput: reads answered a second",
+              "Wait for a read: a dot at the mean, a line up to the worst");
+}
+
+/* -- Lag. -- */
 
 /* The line breaks where the lag is unknown, as for a spare. */
 static void draw_node(FILE *f, const struct drawing *d, struct proc_id node, int64_t most)
@@ -166,6 +273,7 @@ void report_replication_write(FILE *f, const struct judged *j, const char *title
     const bool has_lag = d->whole.lag_max != REPLICATION_UNKNOWN;
     fprintf(f, "<section><h2>%s</h2>", title);
     page_fragment(f, has_lag || d->whole.commits > 0 ? "replication" : "replication-none");
+    write_load(f, d);
     if (d->whole.commits > 0) {
         write_figures(f, j);
         draw_latency(f, d);

@@ -11,7 +11,7 @@ Moment = tuple[int, int]
 
 FROM_LEADER = ("append", "snapshot", "timeout_now")
 ELECTION_TIMEOUT_US = 148_000  # that of an exercise, by a clock that is fast and counts milliseconds
-WORKLOAD_IDS = 2 ** 60  # the least; node/process/workload.c
+WORKLOAD_IDS = 2 ** 60  # the least; node/process/workload_request.h
 TIME_OUT_AT_ONCE = (0, 2)  # proto/time_out.h
 
 

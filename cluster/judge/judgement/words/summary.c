@@ -3,6 +3,7 @@
 #include "cluster/judge/check/history/expected_service.h"
 #include "cluster/judge/figures/fault_words.h"
 #include "cluster/judge/judgement/time_jumps.h"
+#include "cluster/judge/judgement/words/summary_load.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/judge/text/page_time.h"
 #include "node/base/plural.h"
@@ -403,6 +404,13 @@ static void add_reads(struct summary *s, const struct client_figures *c)
     }
 }
 
+static void add_load(struct summary *s, const struct run_figures *f)
+{
+    json_t *text = summary_load(f);
+    add(s, "%s", json_string_value(text));
+    json_decref(text);
+}
+
 /* -- The whole. -- */
 
 /* The records that are absent for a good reason, and then the rest. */
@@ -519,6 +527,7 @@ static const char *summarise(const struct judged *j, bool with_costs, char ret[S
         add_wiped(&s, h);
     }
     add_eras(&s, j->figures.eras);
+    add_load(&s, &j->figures);
     if (with_costs) {
         add_reads(&s, &j->figures.client);
     }

@@ -70,6 +70,7 @@ static void start_recorder(void)
     directory_add_phones(&cluster, "1001", 1000, (struct topology_phone){0});
 
     sent_n = connected_n = events_n = 0;
+    memset(&recorder, 0, sizeof recorder);
     recorder_init(&recorder, &cluster, &world);
     process = recorder_entries(&recorder);
     process.start(process.self, ms(0));

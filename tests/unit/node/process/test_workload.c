@@ -122,7 +122,7 @@ TEST(test_workload__writes_through_all_nodes_and_reads_each_write_back_everywher
 
 TEST(test_workload__deletes_every_second_time_all_but_the_hottest_and_the_coldest_keys)
 {
-    uint32_t writes[WORKLOAD_KEYS] = {0};
+    uint32_t writes[WORKLOAD_JUDGED] = {0};
     begin();
     pass_ms(100000, 0);
 
@@ -159,7 +159,7 @@ TEST(test_workload__ends_by_reading_back_and_deleting_even_without_one_node)
     workload_end(&workload, now);
 
     pass_ms(4000, 3);
-    assert_int_equal(count(OP_VERB_READ, 2, ""), WORKLOAD_KEYS);
+    assert_int_equal(count(OP_VERB_READ, 2, ""), WORKLOAD_JUDGED);
     assert_int_equal(count(OP_VERB_FORWARD, 0, ""), 0);
 
     workload_link(&workload, (struct proc_id){3}, false);
@@ -202,7 +202,7 @@ TEST(test_workload__an_even_schedule_waits_neither_for_a_node_nor_for_its_own_pr
     begin_as(true);
     pass_ms(WORKLOAD_LEAD_IN_MS - 1, 0);
     assert_int_equal(due_n, 0);
-    assert_int_equal(workload.written, (1u << WORKLOAD_KEYS) - 1);
+    assert_int_equal(workload.written, (1u << WORKLOAD_JUDGED) - 1);
 
     pass_ms(5001, 3);
     now.us += 2000000;

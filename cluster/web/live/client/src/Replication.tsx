@@ -1,4 +1,4 @@
-// The Replication view: commit latency and each follower's lag, over the span of the time bar.
+// The Replication view: a load's throughput and waits, commit latency and each follower's lag, over the span of the time bar.
 import { scaleLinear } from "d3-scale";
 import { curveStepAfter, line } from "d3-shape";
 import type { ComponentChildren } from "preact";
@@ -7,7 +7,7 @@ import { get, useAnswer } from "./api";
 import { Prose } from "./Prose";
 import type { Playback } from "./playback";
 import { useSize } from "./raft/size";
-import type { FrameProps, Replicated, Slice } from "./types";
+import type { FrameProps, LoadSlice, Replicated, Slice } from "./types";
 import { colourOf, number, ticksOf } from "./words";
 
 const MARGIN = { left: 66, right: 24, top: 8, bottom: 20 };
@@ -65,25 +65,25 @@ function Sheet({ playback, frame, name, share, levels, label, draw }: SheetProps
   );
 }
 
-function Latency({ slices, ...props }: Props & { slices: Slice[] }) {
-  const [from] = props.playback.window.value;
-  const timed = slices.filter((s) => s.commits > 0 && s.at_us >= from);
+interface LatencyProps extends Props {
+  title: string;
+  note: string;
+  timed: Pick<Slice, "at_us" | "mean_us" | "longest_us">[];
+}
+
+function Latency({ title, note, timed, ...props }: LatencyProps) {
   const worst = Math.max(LATENCY_LEAST, ...timed.map((s) => s.longest_us));
   const decades = Math.floor(Math.log10(worst / LATENCY_LEAST)) + 1;
   const levels = Array.from({ length: decades + 1 }, (_, i) => LATENCY_LEAST * 10 ** i);
   return (
     <section>
       <h2>
-        Commit latency
-        <small>
-          {timed.length > 0
-            ? "from the leader's append to the commit: a dot at the mean, a line up to the worst"
-            : "no commit was timed in this span"}
-        </small>
+        {title}
+        <small>{note}</small>
       </h2>
       <Sheet
         {...props}
-        name="Commit latency over time"
+        name={`${title} over time`}
         share={(us) => Math.max(0, Math.log10(us / LATENCY_LEAST)) / decades}
         levels={levels}
         label={(us) => `${number(us / 1000)} ms`}
@@ -95,6 +95,53 @@ function Latency({ slices, ...props }: Props & { slices: Slice[] }) {
         )}
       />
     </section>
+  );
+}
+
+function Commits({ slices, ...props }: Props & { slices: Slice[] }) {
+  const [from] = props.playback.window.value;
+  const timed = slices.filter((s) => s.commits > 0 && s.at_us >= from);
+  const note =
+    timed.length > 0
+      ? "from the leader's append to the commit: a dot at the mean, a line up to the worst"
+      : "no commit was timed in this span";
+  return <Latency {...props} title="Commit latency" note={note} timed={timed} />;
+}
+
+function Load({ kind, all, ...props }: Props & { kind: "write" | "read"; all: LoadSlice[] }) {
+  const [from, until] = props.playback.window.value;
+  const slices = all.filter((s) => s.at_us >= from && s.at_us <= until);
+  if (slices.length === 0) return null;
+
+  const share = scaleLinear([0, Math.max(1, ...slices.map((s) => s.per_s ?? 0))], [0, 1]).nice(3);
+  const curve = (x: Scale, y: Scale) =>
+    line<LoadSlice>()
+      .defined((s) => s.per_s !== null)
+      .x((s) => x(s.at_us))
+      .y((s) => y(s.per_s ?? 0))(slices) ?? "";
+  return (
+    <>
+      <section>
+        <h2>
+          Throughput
+          <small>{kind}s that succeeded in a second</small>
+        </h2>
+        <Sheet
+          {...props}
+          name={`Throughput of ${kind}s over time`}
+          share={share}
+          levels={share.ticks(3)}
+          label={number}
+          draw={(x, y) => <path fill="none" stroke="var(--ink)" stroke-width={2} d={curve(x, y)} />}
+        />
+      </section>
+      <Latency
+        {...props}
+        title={`Wait for a ${kind}`}
+        note="from when it was due: a dot at the mean, a line up to the worst"
+        timed={slices.filter((s) => s.timed > 0)}
+      />
+    </>
   );
 }
 
@@ -176,7 +223,9 @@ export function Replication(props: Props) {
   const slices = value.slices.filter((s, i, all) => s.at_us <= until && (all[i + 1]?.at_us ?? Infinity) > from);
   return (
     <div class="replication">
-      <Latency {...props} slices={slices} />
+      <Load {...props} kind="write" all={value.writes} />
+      <Load {...props} kind="read" all={value.reads} />
+      <Commits {...props} slices={slices} />
       <Lag {...props} slices={slices} />
     </div>
   );

@@ -347,8 +347,20 @@ export interface Slice {
   lag: (number | null)[];
 }
 
+export interface LoadSlice {
+  at_us: number;
+  /** Null once no more requests fall due. */
+  per_s: number | null;
+  timed: number;
+  mean_us: number;
+  longest_us: number;
+}
+
 export interface Replicated {
   slices: Slice[];
+  /** Empty without a load. */
+  writes: LoadSlice[];
+  reads: LoadSlice[];
 }
 
 export interface Run {
