@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The folder of a sweep: its files, `rehome report --against`, and `rehome sweep --from`.
+# shellcheck disable=SC2154 # bats sets $stderr
 
 # bats file_tags=computes
 bats_require_minimum_version 1.5.0
