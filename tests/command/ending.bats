@@ -92,7 +92,7 @@ follow() { eval "\"\$REHOME\" $(sed -n "s/^  $1: rehome //p" <<<"$output" | head
 
     run -1 "$REHOME" check "my run" --junit out.xml
     told_alike
-    [[ "${lines[1]}" == "REG-4: "*"The first case was at "*" into the run, "*" after sub1 was killed." ]]
+    [[ "${lines[1]}" == "REG-4: "*"The first case was at "*" s after the first fault, "*" after sub1 was killed." ]]
     follow evidence >events
     [ "$(wc -l <events)" = 15 ]
     tail -n 5 events | grep state_hash

@@ -76,6 +76,12 @@ struct effects_device {
     bool was_logged_out[EFFECTS_BLAMES];
 };
 
+/* A time without a leader, or without control, that a fault has caused (effects_due.h). */
+struct effects_wait {
+    int64_t since_us; /* 0: there is none */
+    uint64_t cause;   /* the fault's number */
+};
+
 struct effects {
     struct site_state state;
     struct effect *at; /* in the order of their start, until effects_finish */
@@ -108,10 +114,10 @@ struct effects {
     size_t cuts_n, cuts_room;
     uint64_t served; /* the nodes that have had a lease since they last joined */
     struct proc_id leader;
-    struct timings due;    /* the longest waits so far (effects_due.h) */
-    int64_t leaderless_us; /* since when a fault keeps a leader away; 0: none does */
-    int64_t uncontrolled_us[PROCS_MAX + 1]; /* the same for a pair's control, by its first side */
-    uint64_t control;                       /* that of the state, at the last event */
+    struct timings due, due_to; /* the longest waits so far, and their faults (effects_due.h) */
+    struct effects_wait leaderless;
+    struct effects_wait uncontrolled[PROCS_MAX + 1]; /* of a pair, by its first side */
+    uint64_t control;                                /* that of the state, at the last event */
     struct node_deaths deaths;
     struct proc_id active[PROCS_MAX + 1]; /* the last active side, by the first side of its pair */
 };

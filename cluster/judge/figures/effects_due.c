@@ -7,26 +7,39 @@
 #include "node/base/percentile.h"
 #include "node/base/proc_set.h"
 
-/* -- A leader, and control. -- */
+/* Keep the longer of two waits for a timing, with the number of its fault. */
+#define KEEP_LONGER(due, due_to, timing, us, cause) \
+    keep_longer(&(due)->timing, &(due_to)->timing, us, cause)
 
-static bool is_by_fault(const struct effects *all, int64_t at_us)
+static void keep_longer(int64_t *longest_us, int64_t *its_cause, int64_t us, uint64_t cause)
 {
-    const struct effect *f = effects_cause_effect(all, effects_cause_of(all, UINT64_MAX, at_us));
-    return f != NULL && !f->stall && !effects_blame_is_stale(all, f, at_us);
+    if (us > *longest_us) {
+        *longest_us = us;
+        *its_cause = (int64_t)cause;
+    }
 }
 
-/* Begin or end a wait. One that ends before anybody could have taken over needed no failover. */
-static void follow(const struct effects *all, bool lacks, int64_t patience_us, int64_t at_us,
-                   int64_t *since_us, int64_t *longest_us)
+/* -- A leader, and control. -- */
+
+/* Begin or end a wait. Returns its length if it ends now, or else TIMINGS_NONE. One that ends
+ * before anybody could have taken over needed no failover. */
+static int64_t follow(const struct effects *all, bool lacks, int64_t patience_us, int64_t at_us,
+                      struct effects_wait *wait)
 {
-    if (lacks && *since_us == 0 && is_by_fault(all, at_us)) {
-        *since_us = at_us;
-    } else if (!lacks && *since_us != 0) {
-        if (at_us - *since_us > patience_us) {
-            *longest_us = max(*longest_us, at_us - *since_us);
+    if (lacks && wait->since_us == 0) {
+        const struct effect *f =
+            effects_cause_effect(all, effects_cause_of(all, UINT64_MAX, at_us));
+        if (f != NULL && !f->stall && !effects_blame_is_stale(all, f, at_us)) {
+            *wait = (struct effects_wait){at_us, f->fault.number};
         }
-        *since_us = 0;
     }
+    if (lacks || wait->since_us == 0) {
+        return TIMINGS_NONE;
+    }
+
+    const int64_t us = at_us - wait->since_us;
+    wait->since_us = 0;
+    return us > patience_us ? us : TIMINGS_NONE;
 }
 
 static void follow_leader(struct effects *all, int64_t at_us)
@@ -35,8 +48,9 @@ static void follow_leader(struct effects *all, int64_t at_us)
     const struct site_proc *p = &all->state.procs[all->leader.v];
     const bool leads = p->status > SITE_HUNG && p->raft.state == RAFT_STATE_LEADER;
 
-    follow(all, proc_id_some(all->leader) && !leads, t->raft_election.us + t->raft_spread.us, at_us,
-           &all->leaderless_us, &all->due.elect);
+    const int64_t us = follow(all, proc_id_some(all->leader) && !leads,
+                              t->raft_election.us + t->raft_spread.us, at_us, &all->leaderless);
+    KEEP_LONGER(&all->due, &all->due_to, elect, us, all->leaderless.cause);
 }
 
 static void follow_control(struct effects *all, int64_t at_us)
@@ -48,7 +62,8 @@ static void follow_control(struct effects *all, int64_t at_us)
     PROC_SET_EACH (pg, design_kind(t, PROC_PG)) {
         const bool lacks =
             proc_id_some(all->active[pg.v]) && (design_sides(t, pg) & all->control) == 0;
-        follow(all, lacks, patience_us, at_us, &all->uncontrolled_us[pg.v], &all->due.pg_active);
+        const int64_t us = follow(all, lacks, patience_us, at_us, &all->uncontrolled[pg.v]);
+        KEEP_LONGER(&all->due, &all->due_to, pg_active, us, all->uncontrolled[pg.v].cause);
     }
 }
 
@@ -95,7 +110,8 @@ static void finish_detection(struct effects *all, int64_t end_us)
         const int64_t us = min(f->fault.until_us, end_us) - f->fault.from_us;
         if (f->silenced && !f->noticed && !f->stall && us > patience_us) {
             const bool lasts = f->fault.until_us == SITE_NEVER;
-            all->due.detect = max(all->due.detect, lasts ? EFFECTS_DUE_NEVER : us);
+            KEEP_LONGER(&all->due, &all->due_to, detect, lasts ? EFFECTS_DUE_NEVER : us,
+                        f->fault.number);
         }
     }
 }
@@ -136,22 +152,30 @@ static bool is_agent_stranded(const struct effects *all, const struct effects_de
 
 void effects_due_finish(struct effects *all, int64_t end_us)
 {
+    struct timings *due = &all->due;
+    struct timings *due_to = &all->due_to;
     finish_detection(all, end_us);
-    if (all->leaderless_us != 0) {
-        all->due.elect = EFFECTS_DUE_NEVER;
+    if (all->leaderless.since_us != 0) {
+        KEEP_LONGER(due, due_to, elect, EFFECTS_DUE_NEVER, all->leaderless.cause);
     }
 
     PROC_SET_EACH (pg, design_kind(all->state.topology, PROC_PG)) {
-        if (all->uncontrolled_us[pg.v] != 0) {
-            all->due.pg_active = EFFECTS_DUE_NEVER;
+        if (all->uncontrolled[pg.v].since_us != 0) {
+            KEEP_LONGER(due, due_to, pg_active, EFFECTS_DUE_NEVER, all->uncontrolled[pg.v].cause);
         }
     }
 
     for (uint32_t v = 1; v <= all->state.devices_n; v++) {
         if (is_agent_stranded(all, &all->by_device[v], end_us)) {
-            all->due.agents_out = all->due.agents_cost = EFFECTS_DUE_NEVER;
+            const struct effect *f = effects_cause_effect(all, all->by_device[v].agent.cause);
+            const uint64_t cause = f != NULL ? f->fault.number : 0;
+            KEEP_LONGER(due, due_to, agents_out, EFFECTS_DUE_NEVER, cause);
+            KEEP_LONGER(due, due_to, agents_cost, EFFECTS_DUE_NEVER, cause);
         }
     }
+
+    const struct effect *closer = effects_cause_effect(all, all->routing_cause);
+    due_to->callers_out = due_to->callers_cost = closer != NULL ? (int64_t)closer->fault.number : 0;
 }
 
 /* The re-homing time of the device with this rank, if the lost ones count as the slowest. */
@@ -160,27 +184,35 @@ static int64_t rehomed_at(const struct effect *f, size_t rank)
     return rank < f->timings.moved ? f->rehomed[rank] : EFFECTS_DUE_NEVER;
 }
 
-static void add_lost(struct timings *due, const struct effect *f)
+static void add_lost(struct timings *due, struct timings *due_to, const struct effect *f)
 {
     const size_t n = f->timings.moved + f->timings.lost;
-    due->first_rehome = max(due->first_rehome, rehomed_at(f, 0));
-    due->p50 = max(due->p50, rehomed_at(f, percentile_rank(n, 50)));
-    due->p99 = max(due->p99, rehomed_at(f, percentile_rank(n, 99)));
-    due->last_rehome = due->phones_out = due->phones_cost = EFFECTS_DUE_NEVER;
+    const uint64_t cause = f->fault.number;
+    KEEP_LONGER(due, due_to, first_rehome, rehomed_at(f, 0), cause);
+    KEEP_LONGER(due, due_to, p50, rehomed_at(f, percentile_rank(n, 50)), cause);
+    KEEP_LONGER(due, due_to, p99, rehomed_at(f, percentile_rank(n, 99)), cause);
+    KEEP_LONGER(due, due_to, last_rehome, EFFECTS_DUE_NEVER, cause);
+    KEEP_LONGER(due, due_to, phones_out, EFFECTS_DUE_NEVER, cause);
+    KEEP_LONGER(due, due_to, phones_cost, EFFECTS_DUE_NEVER, cause);
 }
 
-struct timings effects_due(const struct effects *all)
+struct timings effects_due(const struct effects *all, struct timings *ret_due_to)
 {
     struct timings due = all->due;
+    struct timings due_to = all->due_to;
     for (const struct effect *f = all->at; f < all->at + all->n; f++) {
         if (f->timings.lost > 0 && !f->stall) {
-            add_lost(&due, f);
+            add_lost(&due, &due_to, f);
         }
     }
 
     if (all->by[EFFECTS_FAULT].callers.stranded > 0) {
         due.callers_out = due.callers_cost = EFFECTS_DUE_NEVER;
     }
-    due.steady = max(max(due.elect, due.pg_active), due.last_rehome);
+    KEEP_LONGER(&due, &due_to, steady, due.elect, (uint64_t)due_to.elect);
+    KEEP_LONGER(&due, &due_to, steady, due.pg_active, (uint64_t)due_to.pg_active);
+    KEEP_LONGER(&due, &due_to, steady, due.last_rehome, (uint64_t)due_to.last_rehome);
+
+    *ret_due_to = due_to;
     return due;
 }

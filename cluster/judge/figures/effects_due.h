@@ -24,7 +24,8 @@ void effects_due_notice(struct effects *all, uint64_t procs, int64_t at_us);
 void effects_due_finish(struct effects *all, int64_t end_us);
 
 /* After effects_finish: for each timing the longest wait, or TIMINGS_NONE. A wait that the timing
- * has measured itself may be missing. */
-struct timings effects_due(const struct effects *all);
+ * has measured itself may be missing. In place of each wait, `*ret_due_to` has the number of its
+ * fault, or 0 if that is not known. */
+struct timings effects_due(const struct effects *all, struct timings *ret_due_to);
 
 #endif

@@ -1,5 +1,6 @@
 rehome_library(judgement
     SOURCES
+        bounds.c
         clients_json.c
         exercised_json.c
         judged.c

@@ -1,9 +1,7 @@
 #include "cluster/judge/judgement/judged.h"
 
-#include "cluster/judge/check/history/counted.h"
-#include "cluster/judge/check/history/standstill.h"
-#include "cluster/judge/figures/effects_due.h"
 #include "cluster/judge/figures/fault_words.h"
+#include "cluster/judge/judgement/bounds.h"
 #include "cluster/judge/judgement/clients_json.h"
 #include "cluster/judge/judgement/exercised_json.h"
 #include "cluster/judge/judgement/raft_json.h"
@@ -157,117 +155,6 @@ static void add_judges(struct judged *j)
     }
 }
 
-/* A client that never came, or never came back, has no time, but must not pass its bound. */
-static void judge_clients(const struct clients *all, struct check_result *r)
-{
-    if (all->sessions == 0) {
-        check_report(r, VERDICT_FAIL, "client_back_ms: no client opened a session");
-    } else if (all->stranded > 0) {
-        check_report(r, VERDICT_FAIL, "client_back_ms: %u of %llu %s never came back",
-                     all->stranded, COUNTED(all->n, "client", "clients"));
-    }
-}
-
-/* The most that the machine stood still within `us` after any one fault. */
-static int64_t stood_still_after_fault_us(const struct history *h, int64_t us)
-{
-    int64_t most_us = 0;
-    for (uint32_t i = history_fault_index(h); i < h->outages_n; i++) {
-        const struct history_outage *o = &h->outages[i];
-        if (o->injected && o->outside == history_fault(h)->outside) {
-            most_us = max(most_us, standstill_us(h, o->from, o->from + us));
-        }
-    }
-    return most_us;
-}
-
-static void judge_bound(const struct history *h, const char *key, long long ms, long long limit_ms,
-                        struct check_result *r)
-{
-    /* A cost is without the stalls already. */
-    const bool is_cost = strstr(key, "_cost_") != NULL;
-    const int64_t still_us = is_cost ? 0 : stood_still_after_fault_us(h, ms * 1000);
-
-    check_report(r, check_pass_if(r, ms <= limit_ms), "%s is %lld, and may be %lld", key, ms,
-                 limit_ms);
-    if (ms > limit_ms && ms - still_us / 1000 <= limit_ms) {
-        standstill_excuse(r, still_us);
-    }
-}
-
-static int64_t timing_named(const struct timings *t, const char *name)
-{
-#define NAMED(field, key)         \
-    if (strcmp(name, key) == 0) { \
-        return t->field;          \
-    }
-    TIMINGS_MAP(NAMED)
-    return TIMINGS_NONE;
-}
-
-/* A timing says nothing of an event that never came, so also bound the wait for it. */
-static void judge_wait(const struct history *h, const char *key, int64_t due_us, long long limit_ms,
-                       struct check_result *r)
-{
-    const long long ms = due_us / 1000;
-    if (due_us == EFFECTS_DUE_NEVER) {
-        check_report(r, VERDICT_FAIL, "%s: that was still due when the run ended", key);
-        return;
-    }
-    if (due_us == TIMINGS_NONE || ms <= limit_ms) {
-        return;
-    }
-
-    const int64_t still_us = stood_still_after_fault_us(h, due_us);
-    check_report(r, VERDICT_FAIL, "%s: that was due for %lld ms without coming, and may take %lld",
-                 key, ms, limit_ms);
-    if (ms - still_us / 1000 <= limit_ms) {
-        standstill_excuse(r, still_us);
-    }
-}
-
-/* Check the timings against the scenario's `at_most` bounds. One whose event was not needed
- * passes. */
-static void add_bounds(struct judged *j, json_t *bounds)
-{
-    const struct history *h = &j->run.history;
-    const struct timings due = effects_due(&j->figures.effects);
-    json_t *bound = NULL;
-    const char *key = NULL;
-
-    json_object_foreach(bounds, key, bound)
-    {
-        if (j->results_n == CHECK_RESULTS_MAX) {
-            break;
-        }
-
-        const int64_t took_us = timing_named(&j->timings, key);
-        const long long limit_ms = json_integer_value(bound);
-        struct check_result *r = &j->results[j->results_n++];
-        *r = (struct check_result){.id = CHECK_AT_MOST, .must = true};
-        snprintf(r->title, sizeof r->title, "%s is %lld at most", key, limit_ms);
-
-        if (took_us != TIMINGS_NONE) {
-            judge_bound(h, key, took_us / 1000, limit_ms, r);
-        } else {
-            bool never = strcmp(key, "steady_ms") == 0 && j->timings.fault_at != TIMINGS_NONE;
-            check_report(r, never ? VERDICT_FAIL : VERDICT_DOES_NOT_APPLY,
-                         "%s: that did not happen", key);
-        }
-
-        if (r->verdict != VERDICT_FAIL) {
-            judge_wait(h, key, timing_named(&due, key), limit_ms, r);
-        }
-        if (strcmp(key, "client_back_ms") == 0) {
-            judge_clients(&j->figures.clients, r);
-        }
-
-        if (r->verdict != VERDICT_FAIL && history_is_trimmed(h, h->rehearsed_us)) {
-            check_report(r, VERDICT_INCONCLUSIVE, CHECK_START_TRIMMED);
-        }
-    }
-}
-
 static void take_timings(struct judged *j, const json_t *steps)
 {
     j->chaos = json_is_integer(json_object_get(steps, "left_out"));
@@ -312,7 +199,7 @@ enum err judged_make_by(struct runfile *runfile, const struct topology *topology
     j->programs = runfile_programs(runfile);
     time_jumps_judge(topology, &j->run.clocks, j->results, &j->results_n);
     add_judges(j);
-    add_bounds(j, json_object_get(steps, "at_most"));
+    bounds_judge(j, &j->run.history, json_object_get(steps, "at_most"), j->results, &j->results_n);
     j->verdict = step_checks_add(&j->run.history, steps, j->results, &j->results_n);
     j->steps = steps;
     return ERR_OK;
@@ -386,6 +273,18 @@ const struct check_result *judged_records_flaw(const struct judged *j)
         }
     }
     return blind;
+}
+
+/* TCD-1 has its cases in the ledger. */
+int64_t judged_failed_us(const struct judged *j, const struct check_result *r)
+{
+    if (r->verdict != VERDICT_FAIL) {
+        return HISTORY_FOREVER;
+    }
+    if (strcmp(r->id, "TCD-1") == 0 && j->wrong.n > 0 && j->wrong.at[0].has_leg) {
+        return j->wrong.at[0].leg.end_us;
+    }
+    return check_failed_us(r);
 }
 
 /* What TCD-1 observed in the trimmed pieces, if it gave this verdict; else NULL. */
@@ -664,7 +563,9 @@ static json_t *span_json(const struct judged *j)
     return o;
 }
 
-void judged_figures(const struct history *h, const json_t *steps, json_t *object)
+/* Only the figures and the timings of a run in memory. The caller frees the figures, and then the
+ * result. */
+static struct judged *measure(const struct history *h, const json_t *steps)
 {
     struct judged *j = memory_new(1, sizeof *j);
     j->run.history.topology = h->topology;
@@ -673,7 +574,21 @@ void judged_figures(const struct history *h, const json_t *steps, json_t *object
     run_figures_take(&j->figures, h);
     run_figures_finish(&j->figures);
     take_timings(j, steps);
+    return j;
+}
 
+void judged_bounds(const struct history *h, const json_t *steps,
+                   struct check_result results[CHECK_RESULTS_MAX], size_t *n)
+{
+    struct judged *j = measure(h, steps);
+    bounds_judge(j, h, json_object_get(steps, "at_most"), results, n);
+    run_figures_free(&j->figures);
+    free(j);
+}
+
+void judged_figures(const struct history *h, const json_t *steps, json_t *object)
+{
+    struct judged *j = measure(h, steps);
     json_object_set_new(object, "timings", timings_json(&j->timings));
     json_object_set_new(object, "replication", replication_json(j));
     json_object_set_new(object, "exercised", exercised_json(&j->figures.exercised));

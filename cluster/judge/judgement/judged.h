@@ -59,6 +59,11 @@ json_t *judged_tradeoff(const struct tradeoff *tradeoff);
 /* For a run that is whole in memory and has no file, add a verdict's `timings`, `replication`,
  * `exercised`, `unplayed` and `put_off` to the object. */
 void judged_figures(const struct history *h, const json_t *steps, json_t *object);
+/* For such a run, add the results of the bounds in `steps` to the `*n` results. */
+void judged_bounds(const struct history *h, const json_t *steps,
+                   struct check_result results[CHECK_RESULTS_MAX], size_t *n);
+/* When a failed check was first violated; HISTORY_FOREVER if it does not say. */
+int64_t judged_failed_us(const struct judged *judged, const struct check_result *result);
 /* The object of `rehome scenario run --json` (docs/reference/chaos.md), a new reference; `run` and
  * `report` are paths. */
 json_t *judged_json(const struct judged *judged, const char *run, const char *report);

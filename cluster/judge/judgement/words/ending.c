@@ -91,18 +91,6 @@ static int by_rank_and_time(const void *a, const void *b)
                                 : compare((int64_t)x->nth, (int64_t)y->nth);
 }
 
-/* TCD-1 has its cases in the ledger. A result without a time comes last. */
-static int64_t first_violation_us(const struct judged *j, const struct check_result *r)
-{
-    if (r->verdict != VERDICT_FAIL) {
-        return HISTORY_FOREVER;
-    }
-    if (strcmp(r->id, "TCD-1") == 0 && j->wrong.n > 0 && j->wrong.at[0].has_leg) {
-        return j->wrong.at[0].leg.end_us;
-    }
-    return check_failed_us(r);
-}
-
 /* The results that are told, in their order. The caller frees them. */
 static struct place *order_reasons(const struct judged *j, size_t *ret_n)
 {
@@ -113,7 +101,7 @@ static struct place *order_reasons(const struct judged *j, size_t *ret_n)
         const struct check_result *r = &j->results[i];
         if (rank_of(j, r) != RANK_NONE && !is_told_by_another(j, r)) {
             const bool basic = r->verdict == VERDICT_FAIL && check_is_basic(r);
-            all[n++] = (struct place){rank_of(j, r), basic, first_violation_us(j, r), i};
+            all[n++] = (struct place){rank_of(j, r), basic, judged_failed_us(j, r), i};
         }
     }
 

@@ -86,9 +86,25 @@ static const struct site_fault *last_fault(const struct telling *t, uint64_t pro
     return last;
 }
 
-/* " 12.30 s into the run" */
+/* The first fault of a list, if it came by this moment; else NULL. The table of faults and
+ * played.yaml count from there, so the ending must too. */
+static const struct site_fault *origin_of(const struct telling *t, int64_t at_us)
+{
+    const struct effects *all = &t->j->figures.effects;
+    const bool has_table = t->j->chaos && all->ordered_n > 0 && t->j->run.trimmed == NULL;
+    return has_table && all->at[0].fault.from_us <= at_us ? &all->at[0].fault : NULL;
+}
+
+/* " 12.30 s into the run", " 111.4 s after the first fault" */
 static void add_time(struct telling *t, int64_t at_us)
 {
+    const struct site_fault *origin = origin_of(t, at_us);
+    if (origin != NULL) {
+        json_text_add(t->text, " %.1f s after the first fault",
+                      (double)(at_us - origin->from_us) / 1e6);
+        return;
+    }
+
     char time[PAGE_TIME_LEN];
     const char *since = t->h->rehearsed_us != 0 ? "after the cluster's start" : "into the run";
     json_text_add(t->text, " %s %s", page_time(at_us - t->h->begin_us, time),
@@ -392,7 +408,7 @@ static void tell_violation(struct telling *t)
     }
 }
 
-/* A promise or a bound is about what follows the faults. */
+/* A promise is about what follows the faults. */
 static void add_fault(struct telling *t)
 {
     const struct effects *all = &t->j->figures.effects;
@@ -421,8 +437,8 @@ static void tell_failure(struct telling *t)
         json_text_add(t->text, "Your bound of --at-most was missed");
     } else {
         json_text_add(t->text, "The check \"%s\" failed", t->r->title);
+        add_fault(t);
     }
-    add_fault(t);
     json_text_add(t->text, ": %s.", t->r->observed);
 }
 
