@@ -42,6 +42,7 @@ add_subdirectory(chaos/verdict)
 # The search of Raft plays some 100,000 steps a second.
 set(REHOME_OPTIMISE -O1)
 add_subdirectory(chaos/runner)
+add_subdirectory(chaos/shrink)
 add_subdirectory(chaos/search)
 
 set(REHOME_OPTIMISE -Og)

@@ -20,6 +20,7 @@ rehome_library(command
         command_raft.c
         command_runs.c
         command_scenario.c
+        command_shrink.c
         command_sim.c
         raft_search.c
         command_status.c
@@ -48,7 +49,7 @@ rehome_library(command
         sweep_report.c
         topology_import.c
         verdict_output.c
-    USES bench random search classroom impact query softphone sweep export ged188)
+    USES bench random search shrink classroom impact query softphone sweep export ged188)
 
 rehome_program(rehome SOURCES main.c USES command)
 

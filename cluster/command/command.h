@@ -55,6 +55,7 @@
 #define COMMANDS_PAST(X)                                               \
     X(runs, NOTHING, "the recorded runs with their sizes; prune them") \
     X(check, NOTHING, "judge a recorded run again")                    \
+    X(shrink, NOTHING, "find the few faults that make a run fail")     \
     X(report, NOTHING, "write a recorded run as one HTML file")        \
     X(pcap, NOTHING, "write the SIP messages as a capture for sngrep")
 

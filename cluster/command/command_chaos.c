@@ -378,22 +378,6 @@ static int play(uint64_t seed, json_t **ret_verdict)
     return code;
 }
 
-/* Whether a check other than --at-most and --judge failed. Virtual time can repeat neither a missed
- * bound on real time nor the user's programs. */
-static bool breaks_a_promise(const json_t *verdict)
-{
-    const json_t *checks = json_object_get(verdict, "checks");
-    for (size_t i = 0; i < json_array_size(checks); i++) {
-        const json_t *c = json_array_get(checks, i);
-        const char *id = json_string_value(json_object_get(c, "id"));
-        if (judge_outcome(c) == OUTCOME_NO && strcmp(id, CHECK_AT_MOST) != 0 &&
-            strncmp(id, RUN_PROGRAMS_CHECK, strlen(RUN_PROGRAMS_CHECK)) != 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static uint32_t choose_seed(void)
 {
     if (words.seed != NULL) {
@@ -405,8 +389,7 @@ static uint32_t choose_seed(void)
 static int play_one(const struct options *o, const char *command)
 {
     const uint32_t seed = choose_seed();
-    char next[ADVICE_MAX], folder[WORKDIR_PATH_MAX],
-        played[WORKDIR_PATH_MAX + sizeof SCENARIO_PLAYED];
+    char next[ADVICE_MAX];
     json_t *verdict = NULL;
     snprintf(next, sizeof next, "%.*s --seed %u", ADVICE_MAX - 32, command, seed);
 
@@ -425,18 +408,8 @@ static int play_one(const struct options *o, const char *command)
         outcome_advice("again:", next);
     }
     run.report_folder = words.report;
-    int code = play(seed, &verdict);
-    snprintf(played, sizeof played, "%s/" SCENARIO_PLAYED,
-             json_text_bytes(json_object_get(verdict, "run"), folder, sizeof folder));
-    const bool broken = breaks_a_promise(verdict);
-    code = verdict_output_print(o, form, verdict, words.junit, code);
-
-    snprintf(next, sizeof next, "rehome sim --seeds %u --scenario", seed);
-    if (broken && !o->quiet && advice_add(next, sizeof next, played)) {
-        fflush(stdout);
-        outcome_advice("in virtual time:", next);
-    }
-    return code;
+    const int code = play(seed, &verdict);
+    return verdict_output_print(o, form, verdict, words.junit, code);
 }
 
 static int write_campaign_junit(const struct campaign *c, const json_t *verdicts)
@@ -461,6 +434,7 @@ static void advise_repeat(const struct options *o, const char *command, const js
                      (long long)json_integer_value(json_object_get(verdict, "seed")));
             fflush(stdout);
             outcome_advice("again:", next);
+            judge_print_shrink(stderr, verdict);
             return;
         }
     }

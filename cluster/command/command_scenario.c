@@ -185,6 +185,10 @@ static void print_summary(const struct scenario_all *all, const struct played pl
         add_row(table, all->at[i], &played[i]);
     }
     table_end(&table);
+
+    for (uint32_t i = 0; i < all->n; i++) {
+        judge_print_shrink(stdout, played[i].verdict);
+    }
 }
 
 static const char *verdict_word(int code)

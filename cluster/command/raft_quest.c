@@ -196,7 +196,8 @@ static void print_text(const struct result *r)
         say("That happens at S%u, %" PRId64 " ms after the start.\n", least->find.server.v,
             least->find.at_us / 1000);
     }
-    judge_print(r->verdict, r->ask->search.form);
+    judge_print(r->verdict, (struct judge_print_form){.all_checks = r->ask->search.form.all_checks,
+                                                      .is_shrunk = true});
 
     if (has_bug(r)) {
         say("\nWith the rule on, the same steps give this:\n");

@@ -236,7 +236,8 @@ static void print_answer(const struct raft_search_ask *ask, const struct trial_s
                          const char *path, const json_t *verdict)
 {
     if (verdict != NULL) {
-        judge_print(verdict, ask->form);
+        judge_print(verdict, (struct judge_print_form){.all_checks = ask->form.all_checks,
+                                                       .is_shrunk = true});
         raft_search_put_watch(path);
     } else {
         printf("The last of these steps leads to a crash: %s\nthe file:  %s\n",
@@ -258,7 +259,7 @@ int raft_search_shrink(const struct raft_search_ask *ask)
 
     char name[NAME_LEN], path[SCENARIO_PATH_LEN];
     json_t *verdict = NULL;
-    const bool crashes = strcmp(found.failure.check, TRIAL_PLAY_CRASH) == 0;
+    const bool crashes = strcmp(found.failure.check, SAME_FAILURE_CRASH) == 0;
     snprintf(name, sizeof name, "trial-%" PRIu64, ask->first);
     TRY(raft_search_keep(name, &found.trial, path, crashes ? NULL : &verdict));
 

@@ -37,7 +37,7 @@ static const struct synonym synonyms[] = {
     {{"lead", "move_leader", "transfer", "stepdown"}, "raft transfer @", "NODE", NULL, "lead"},
     {{"member", "membership"}, "raft members", NULL, "remove", NULL},
     {{"join", "grow"}, "raft add @", "NODE", NULL, "add"},
-    {{"leave", "shrink"}, "raft remove @", "NODE", "remove", "remove"},
+    {{"leave"}, "raft remove @", "NODE", "remove", "remove"},
     {{"compact", "compaction", "defrag", "snapshot"}, "raft snapshot", NULL, NULL, "snapshot"},
     {{"snapshot", "save", "dump"}, "raft backup FILE", NULL, NULL, NULL},
 
@@ -60,6 +60,7 @@ static const struct synonym synonyms[] = {
     {{"demo"}, "scenario run subscriber-fails", NULL, NULL, NULL},
     {{"test_all"}, "scenario run all", NULL, NULL, NULL},
     {{"analyze", "verify", "judge"}, "check", NULL, NULL, NULL},
+    {{"minimize", "minimise", "reduce", "bisect"}, "shrink @", "RUN", NULL, NULL},
     {{"history"}, "check --export-history", NULL, NULL, NULL},
     {{"replay"}, "report --replay", NULL, NULL, NULL},
     {{"serve", "ui", "web", "dashboard"}, "open", NULL, NULL, NULL},

@@ -42,6 +42,7 @@ ADDED = {
 NOT_ADDED = {
     "name", "number", "title", "backends", "topology", "target", "triggers", "given", "when", "then", "finally",  # each has or gets them
     "faults", "actions",  # they replace what the steps do; tests/sim/lasting plays such files
+    "at_most",  # it changes no run, and adds a check that a lasting fault must fail
     "raft_bug",  # it is meant to fail
     "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
     "drawn",  # it only lets a run skip faults

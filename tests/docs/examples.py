@@ -48,6 +48,7 @@ SPECIAL = [
     Special(r"^wait 'nodes.sub2.phones", "it waits for a failover, after which phones go home one by one",
             before=("./rehome kill sub1",), after=("./rehome start sub1",), spends=True),
     Special(r"--at fault|^(check|report|open) latest|^events --run|^calls --run", "it needs a recorded fault", before=(A_RUN,)),
+    Special(r"^shrink", "it needs a run that failed", before=(f"{A_RUN} --at-most pg_active_ms=1 # exit 1",)),
     Special(r"0\.0\.0\.0:8080", "a test opens no port to other machines", instead="127.0.0.1:0"),
     Special(r"^status .*--at fault", "1 means that the cluster was degraded then", exits="1"),
     Special(r"^raft transfer sub2", "sub2 must not lead yet", before=("./rehome raft transfer pub # exit 0 or 73",)),

@@ -8,7 +8,7 @@ rehome_library(random
         scenario_shrink.c
         sim_seed.c
         sim_verdict.c
-    USES runner)
+    USES runner shrink)
 
 # A program finds the supplied topologies only from two folders below the build (bundled_files.c).
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)

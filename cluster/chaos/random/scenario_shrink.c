@@ -1,169 +1,105 @@
 #include "cluster/chaos/random/scenario_shrink.h"
 
-#include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
+#include "cluster/chaos/shrink/halving.h"
+#include "cluster/chaos/shrink/sim_tries.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/terminal/memory_text.h"
 #include "cluster/terminal/table.h"
 #include "cluster/terminal/tick.h"
-#include "node/base/minmax.h"
 
 #include <inttypes.h>
 #include <string.h>
-
-#define NONE UINT32_MAX
 
 /* Of the scenario's whole traffic, in the order in which they are tried. */
 static const uint32_t percents[] = {0, 5, 10, 25, 50};
 
 struct shrink {
     struct sim_seed ask;
-    uint64_t seed, played;
-    uint32_t jobs;
+    uint64_t seed;
     uint32_t drawn;             /* faults at the start */
     struct sim_seed_case least; /* that fails so far, but with the whole traffic */
     uint32_t traffic;           /* percent of it that `least` needs */
     uint32_t *numbers;          /* of its faults in the original list, from 0 */
-    struct check_result judge;  /* that must fail; no id before the first run */
-
-    /* The tries that are being played: the nth has percents[n] of the traffic if `thinning`, else
-     * it lacks `piece` faults, from `from + n * piece` on. */
-    bool thinning;
-    uint32_t from, piece;
-    uint32_t failed; /* the lowest try that failed */
+    struct halving halving;     /* of those faults */
+    struct sim_tries tries;     /* the first chooses the failure that all others must have */
 };
 
-/* -- Playing tries. -- */
+/* -- Playing tries. Each runs in a child process, so it changes a copy. -- */
 
-static void leave_out(struct shrink *s, uint32_t from)
+static void leave_out(struct shrink *s, struct halving_cut cut)
 {
     struct scenario *least = &s->least.scenario;
-    const uint32_t n = min(s->piece, least->faults_count - from);
-    least->faults_count -= n;
-
-    const uint32_t later = least->faults_count - from;
-    memmove(least->faults + from, least->faults + from + n, later * sizeof least->faults[0]);
-    memmove(s->numbers + from, s->numbers + from + n, later * sizeof s->numbers[0]);
+    uint32_t n = least->faults_count;
+    halving_remove(cut, s->numbers, sizeof s->numbers[0], &n);
+    halving_remove(cut, least->faults, sizeof least->faults[0], &least->faults_count);
 }
 
-/* This runs in a child process, so it changes a copy. */
-static void run_try(void *context, uint64_t nth, void *ret_result)
+static void play_least(void *context, uint32_t, struct sim_outcome *ret)
 {
     struct shrink *s = context;
-    if (s->thinning) {
-        s->traffic = percents[nth];
-    } else {
-        leave_out(s, s->from + (uint32_t)nth * s->piece);
-    }
-
     sim_seed_thin(&s->least.scenario, s->traffic);
-    sim_seed_play(&s->ask, &s->least.scenario, s->seed, ret_result);
+    sim_seed_play(&s->ask, &s->least.scenario, s->seed, ret);
 }
 
-static void note_result(struct shrink *s, uint32_t nth, const struct check_result *r)
-{
-    const bool same = s->judge.id[0] == '\0' || strcmp(r->id, s->judge.id) == 0;
-    if (r->verdict == VERDICT_FAIL && same && nth < s->failed) {
-        s->judge = *r;
-        s->failed = nth;
-    }
-}
-
-static void try_done(void *context, uint64_t nth, const void *result, const char *words)
+static void play_cut(void *context, uint32_t nth, struct sim_outcome *ret)
 {
     struct shrink *s = context;
-    const struct sim_outcome *outcome = result;
-    s->played++;
-
-    if (outcome == NULL) {
-        struct check_result crash = {.id = "crash", .verdict = VERDICT_FAIL};
-        snprintf(crash.observed, sizeof crash.observed, "%s", words);
-        note_result(s, (uint32_t)nth, &crash);
-        return;
-    }
-
-    /* The first run chooses the check that must go on failing. */
-    const struct check_result *first = check_first_failure(outcome->results, outcome->results_n);
-    if (first != NULL) {
-        note_result(s, (uint32_t)nth, first);
-    }
-    for (size_t i = 0; i < outcome->results_n; i++) {
-        note_result(s, (uint32_t)nth, &outcome->results[i]);
-    }
+    leave_out(s, halving_cut(&s->halving, nth));
+    play_least(s, nth, ret);
 }
 
-static bool interrupted(void *)
+static void play_thinner(void *context, uint32_t nth, struct sim_outcome *ret)
 {
-    return tick_interrupted();
-}
-
-static bool any_fails(struct shrink *s, uint32_t tries)
-{
-    s->failed = NONE;
-    const bool whole = pool_run(&(struct pool_work){.context = s,
-                                                    .n = tries,
-                                                    .jobs = s->jobs,
-                                                    .limit_s = SIM_SEED_LIMIT_S,
-                                                    .result_size = sizeof(struct sim_outcome),
-                                                    .run = run_try,
-                                                    .done = try_done,
-                                                    .stop = interrupted});
-    return whole && s->failed != NONE;
+    struct shrink *s = context;
+    s->traffic = percents[nth];
+    play_least(s, nth, ret);
 }
 
 /* -- Shrinking. -- */
 
-/* Try to leave out each piece of the list once. Returns whether the list became shorter. */
-static bool sweep(struct shrink *s)
+static int shrink_faults(struct shrink *s)
 {
     const struct scenario *least = &s->least.scenario;
-    const uint32_t before = least->faults_count;
+    s->tries.play = play_cut;
 
-    for (s->from = 0; s->from < least->faults_count && !tick_interrupted();) {
-        const uint32_t pieces = (least->faults_count - s->from + s->piece - 1) / s->piece;
-        if (any_fails(s, min(pieces, s->jobs))) {
-            s->from += s->failed * s->piece;
-            leave_out(s, s->from);
-        } else {
-            s->from += s->jobs * s->piece;
+    for (s->halving = halving_of(least->faults_count); halving_offers(&s->halving) > 0;) {
+        const uint32_t n = halving_offers(&s->halving);
+        uint32_t nth = n;
+        TRY(sim_tries_find(&s->tries, n, &nth));
+        if (nth == n) {
+            halving_refuse(&s->halving, n);
+            continue;
+        }
+
+        leave_out(s, halving_accept(&s->halving, nth));
+        if (!s->ask.quiet) {
+            outcome_progress("%u of %u faults are enough", least->faults_count, s->drawn);
         }
     }
-
-    if (!s->ask.quiet && least->faults_count < before) {
-        outcome_progress("%u of %u faults are enough", least->faults_count, s->drawn);
-    }
-    return least->faults_count < before;
+    return OUTCOME_DONE;
 }
 
-/* Leave out halves, then quarters, at last single faults until every one of them is needed. */
-static void shrink_faults(struct shrink *s)
+/* With less traffic, fewer faults may do. */
+static int shrink_traffic(struct shrink *s)
 {
-    s->piece = max((s->least.scenario.faults_count + 1) / 2, 1u);
-    while (sweep(s) || s->piece > 1) {
-        s->piece = (s->piece + 1) / 2;
-    }
-}
-
-/* Returns whether less traffic is enough. */
-static bool shrink_traffic(struct shrink *s)
-{
-    uint32_t tries = 0;
-    while (tries < sizeof percents / sizeof percents[0] && percents[tries] < s->traffic) {
-        tries++;
+    uint32_t n = 0;
+    while (n < sizeof percents / sizeof percents[0] && percents[n] < s->traffic) {
+        n++;
     }
 
-    s->thinning = true;
-    const bool fails = tries > 0 && any_fails(s, tries);
-    s->thinning = false;
-    if (!fails) {
-        return false;
+    uint32_t nth = n;
+    s->tries.play = play_thinner;
+    TRY(sim_tries_find(&s->tries, n, &nth));
+    if (nth == n) {
+        return OUTCOME_DONE;
     }
 
-    s->traffic = percents[s->failed];
+    s->traffic = percents[nth];
     if (!s->ask.quiet) {
         outcome_progress("%u %% of the traffic is enough", s->traffic);
     }
-    return true;
+    return shrink_faults(s);
 }
 
 /* -- The result. -- */
@@ -225,12 +161,12 @@ static json_t *faults_json(const struct scenario *least)
 static void print_json(const struct shrink *s, const char *path, const char *line)
 {
     const struct scenario *least = &s->least.scenario;
-    json_t *result =
-        json_pack("{s:i, s:I, s:s, s:o, s:i, s:i, s:i, s:I, s:o, s:o}", "schema", 1, "seed",
-                  (json_int_t)s->seed, "check", s->judge.id, "observed",
-                  json_text_of(s->judge.observed), "drawn", (int)s->drawn, "left",
-                  (int)least->faults_count, "traffic_percent", (int)s->traffic, "played",
-                  (json_int_t)s->played, "faults", faults_json(least), "rerun", json_text_of(line));
+    json_t *result = json_pack("{s:i, s:I, s:s, s:o, s:i, s:i, s:i, s:I, s:o, s:o}", "schema", 1,
+                               "seed", (json_int_t)s->seed, "check", s->tries.failure.id,
+                               "observed", json_text_of(s->tries.failure.observed), "drawn",
+                               (int)s->drawn, "left", (int)least->faults_count, "traffic_percent",
+                               (int)s->traffic, "played", (json_int_t)s->tries.played, "faults",
+                               faults_json(least), "rerun", json_text_of(line));
     if (path[0] != '\0') {
         json_object_set_new(result, "file", json_text_of(path));
     }
@@ -240,9 +176,9 @@ static void print_json(const struct shrink *s, const char *path, const char *lin
 static void print_text(const struct shrink *s, const char *line)
 {
     const struct scenario *least = &s->least.scenario;
-    printf("seed %" PRIu64 ": %s: %s\n", s->seed, s->judge.id, s->judge.observed);
+    printf("seed %" PRIu64 ": %s: %s\n", s->seed, s->tries.failure.id, s->tries.failure.observed);
     printf("%u of %u faults, %u %% of the traffic, after %" PRIu64 " runs:\n", least->faults_count,
-           s->drawn, s->traffic, s->played);
+           s->drawn, s->traffic, s->tries.played);
 
     for (uint32_t i = 0; i < least->faults_count; i++) {
         const struct scenario_entry *e = &least->faults[i];
@@ -317,23 +253,25 @@ static int shrink(struct shrink *s, bool json)
                              "%s has no list of faults that could be shrunk", least->name);
     }
 
-    /* With a piece of no faults, the first try is the whole scenario. */
+    uint32_t nth = 0;
     tick_catch_interrupts();
-    if (!any_fails(s, 1) && !tick_interrupted()) {
+    TRY(sim_tries_find(&s->tries, 1, &nth));
+    if (nth != 0) {
         return scenario_shrink_passes(s->seed, json);
     }
 
-    shrink_faults(s);
-    if (scenario_has_site(least) && shrink_traffic(s)) {
-        shrink_faults(s);
+    TRY(shrink_faults(s));
+    if (scenario_has_site(least)) {
+        TRY(shrink_traffic(s));
     }
-    return tick_interrupted() ? OUTCOME_INTERRUPTED : print_least(s, json);
+    return print_least(s, json);
 }
 
 int scenario_shrink(const struct sim_seed *ask, uint64_t seed, uint32_t jobs, bool json)
 {
     struct shrink *s = memory_new(1, sizeof *s);
-    *s = (struct shrink){.ask = *ask, .seed = seed, .jobs = jobs, .traffic = 100};
+    *s = (struct shrink){.ask = *ask, .seed = seed, .traffic = 100};
+    s->tries = (struct sim_tries){.context = s, .play = play_least, .jobs = jobs};
     s->ask.report = NULL;
     s->ask.alone = false;
     s->ask.traffic = 100;

@@ -1,5 +1,5 @@
 /* scenario_shrink: reduces a scenario that fails in virtual time to as few of its listed faults,
- * and as little of its site's traffic, as it takes to fail the same judge. */
+ * and as little of its site's traffic, as it takes to fail in the same way (same_failure.h). */
 #ifndef CLUSTER_CHAOS_RANDOM_SCENARIO_SHRINK_H
 #define CLUSTER_CHAOS_RANDOM_SCENARIO_SHRINK_H
 

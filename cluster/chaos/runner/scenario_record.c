@@ -3,14 +3,18 @@
 #include "cluster/chaos/runner/scenario_advice.h"
 #include "cluster/chaos/runner/scenario_members.h"
 #include "cluster/chaos/runner/scenario_tamper.h"
+#include "cluster/chaos/scenario/scenario_bounds.h"
+#include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/sim/sim_world.h"
+#include "node/base/memory.h"
 #include "node/base/minmax.h"
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define STARVED_MIN_US 1000000 /* shorter waits for a processor are normal */
 
@@ -179,10 +183,11 @@ json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or
     /* Once a person has acted, the run is no longer the lesson. */
     json_t *claim = p->has_acted ? NULL : st->lesson.claim;
     json_t *steps = json_pack(
-        "{s:b, s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:O*, s:o*}", "safety_first", 1, "claim",
+        "{s:b, s:O*, s:b, s:o*, s:b, s:b, s:O, s:o*, s:o*, s:o*}", "safety_first", 1, "claim",
         claim, "is_lesson", st->scenario->lesson > 0, "skipped", skipped_json(st), "unjudged",
         (int)p->unjudged, "leftover", (int)p->leftover, "missed", p->failed, "lesson",
-        scenario_record_lesson(p), "at_most", at_most_or_null, "left_out",
+        scenario_record_lesson(p), "at_most",
+        scenario_bounds_json(&st->scenario->at_most, at_most_or_null), "left_out",
         st->played != NULL ? json_integer(st->scenario->faults_count - st->played_n) : NULL);
 
     json_t *put_off = put_off_json(st);
@@ -216,10 +221,93 @@ json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or
     return steps;
 }
 
-int scenario_record_keep(const struct scenario_phases *p, const char *run_folder)
+/* -- The scenario of a run. -- */
+
+/* A shallow copy that plays alike without the options --trigger and --at-most. */
+static struct scenario with_options(const struct scenario_phases *p, const json_t *steps)
+{
+    struct scenario s = *p->state.scenario;
+    s.at_most = scenario_bounds_of(json_object_get(steps, "at_most"));
+
+    /* With --here, the cluster's policy was played. */
+    if (s.partition_count > 1) {
+        s.partition_count = 0;
+    }
+
+    for (uint32_t i = 0; i < s.triggers_count; i++) {
+        if (strcmp(s.triggers[i].name, p->state.trigger->name) == 0) {
+            s.triggers += i;
+            s.triggers_count = 1;
+        }
+    }
+    return s;
+}
+
+void scenario_record_request(const struct scenario_phases *p, const char *backend,
+                             bool is_on_own_cluster, json_t *steps)
+{
+    struct scenario asked = with_options(p, steps);
+    if (!is_on_own_cluster || !scenario_has_own_cluster(&asked)) {
+        asked.site = (struct scenario_site){.nodes = 0};
+        snprintf(asked.topology, sizeof asked.topology, SCENARIO_PLAYED_ON);
+    }
+
+    char *text = scenario_file_text(&asked);
+    json_object_set_new(steps, "scenario_file", json_text_of(text));
+    json_object_set_new(steps, "backend", json_string(backend));
+    free(text);
+}
+
+/* The table of faults, the report and the ending count time from the first fault. So let the list
+ * begin with it, and make the time before it a step. `when` has room for one more. */
+static void begin_at_first_fault(struct scenario *s)
+{
+    uint32_t nth = 0;
+    while (nth < s->when_count && s->when[nth].step != SCENARIO_FAULTS) {
+        nth++;
+    }
+
+    const int64_t lead_us = s->faults_count > 0 ? s->faults[0].at.us : 0;
+    if (lead_us == 0 || nth == s->when_count || scenario_time_is_set(&s->when[nth].at)) {
+        return;
+    }
+
+    for (struct scenario_entry *e = s->faults; e < s->faults + s->faults_count; e++) {
+        const int64_t us = e->at.us - lead_us;
+        e->at = s->exact ? scenario_time_of(us) : scenario_time_hundredths(us);
+    }
+
+    struct scenario_step *list = &s->when[nth];
+    if (s->exact) {
+        list->within = scenario_time_of(max(list->within.us - lead_us, INT64_C(1000)));
+    }
+    memmove(list + 1, list, (s->when_count++ - nth) * sizeof *list);
+    *list = (struct scenario_step){.step = SCENARIO_LOOK_ON,
+                                   .within = scenario_time_of(lead_us),
+                                   .text = "the first fault is due"};
+}
+
+static int save_played(const struct scenario_phases *p, struct scenario *played, const char *path)
+{
+    const struct scenario_step_state *st = &p->state;
+    played->faults_count = st->played_n;
+    played->faults = memory_new(st->played_n + 1, sizeof played->faults[0]);
+    memcpy(played->faults, st->played, st->played_n * sizeof played->faults[0]);
+    played->when = memory_new(played->when_count + 1, sizeof played->when[0]);
+    memcpy(played->when, st->scenario->when, played->when_count * sizeof played->when[0]);
+
+    begin_at_first_fault(played);
+    const int code = scenario_save(played, path);
+    free(played->faults);
+    free(played->when);
+    return code;
+}
+
+int scenario_record_keep(const struct scenario_phases *p, const json_t *steps,
+                         const char *run_folder)
 {
     char path[SCENARIO_PATH_LEN];
-    struct scenario played = *p->state.scenario;
+    struct scenario played = with_options(p, steps);
     const bool has_list = p->state.played != NULL && !p->has_actions;
     char *whole = has_list ? realpath(run_folder, NULL) : NULL;
     if (whole == NULL) {
@@ -227,8 +315,6 @@ int scenario_record_keep(const struct scenario_phases *p, const char *run_folder
     }
 
     played.site = (struct scenario_site){.nodes = 0};
-    played.faults = p->state.played;
-    played.faults_count = p->state.played_n;
     snprintf(played.topology, sizeof played.topology, "%s/" SCENARIO_PLAYED_ON, whole);
 
     snprintf(path, sizeof path, "%s/topology.yaml", run_folder);
@@ -237,5 +323,5 @@ int scenario_record_keep(const struct scenario_phases *p, const char *run_folder
     free(whole);
 
     TRY(code);
-    return scenario_save(&played, path);
+    return save_played(p, &played, path);
 }

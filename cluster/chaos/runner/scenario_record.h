@@ -20,8 +20,14 @@ json_t *scenario_record_lesson(const struct scenario_phases *p);
 /* How the steps went, and the bounds on the run's times, for the run file (runfile_scenario); a
  * new reference. */
 json_t *scenario_record_json(const struct scenario_phases *p, json_t *at_most_or_null);
+/* Add to those `steps` what `rehome shrink` needs to repeat the run: "backend", and the scenario as
+ * it was asked for, as the text "scenario_file". Its topology is SCENARIO_PLAYED_ON, unless it
+ * describes its own cluster, and no option has changed that. */
+void scenario_record_request(const struct scenario_phases *p, const char *backend,
+                             bool is_on_own_cluster, json_t *steps);
 /* If the scenario played a list of faults, save the list as it was actually played, in a scenario
- * file of the run. */
-MUST_CHECK int scenario_record_keep(const struct scenario_phases *p, const char *run_folder);
+ * file of the run. The file has the bounds of those `steps`. */
+MUST_CHECK int scenario_record_keep(const struct scenario_phases *p, const json_t *steps,
+                                    const char *run_folder);
 
 #endif

@@ -412,10 +412,12 @@ static const char *site_of(const struct run *r)
     return known ? as_written.name : NULL;
 }
 
-static int judge(struct run *r, json_t **ret_verdict)
+static int record(struct run *r)
 {
-    char path[WORKDIR_PATH_MAX + 32];
-    json_t *steps = scenario_record_json(&r->phases, r->options->at_most);
+    const struct scenario_run_options *o = r->options;
+    json_t *steps = scenario_record_json(&r->phases, o->at_most);
+    scenario_record_request(&r->phases, backend_of(&r->cluster)->word,
+                            !o->here && o->topology == NULL && o->profile == NULL, steps);
     const struct runfile_scenario rehearsal = {
         .scenario = r->options->scenario->name,
         .title = r->options->scenario->title,
@@ -428,9 +430,17 @@ static int judge(struct run *r, json_t **ret_verdict)
         .delivered_us = r->phases.delivered_us};
 
     int code = judge_record(&r->cluster, r->folder, &rehearsal, r->until_us);
+    if (code == OUTCOME_DONE) {
+        code = scenario_record_keep(&r->phases, steps, r->folder);
+    }
     json_decref(steps);
-    TRY(code);
+    return code;
+}
 
+static int judge(struct run *r, json_t **ret_verdict)
+{
+    char path[WORKDIR_PATH_MAX + 32];
+    TRY(record(r));
     TRY(companions_judge(&r->companions));
     TRY(judge_recorded(&r->cluster, r->folder, ret_verdict));
 
@@ -447,7 +457,6 @@ static int judge(struct run *r, json_t **ret_verdict)
         return outcome_errno(OUTCOME_IO, errno, "cannot write %s", path);
     }
 
-    TRY(scenario_record_keep(&r->phases, r->folder));
     if (r->options->report_folder != NULL) {
         TRY(scenario_run_copy(r->folder, r->options->report_folder, *ret_verdict));
     }
@@ -537,6 +546,16 @@ static int clean_up(struct run *r)
     return code;
 }
 
+static int make_folder(struct run *r)
+{
+    if (r->options->folder == NULL) {
+        return run_folder_make(r->workdir, r->options->scenario->name, r->folder);
+    }
+
+    snprintf(r->folder, sizeof r->folder, "%s", r->options->folder);
+    return workdir_make_folder(r->folder);
+}
+
 int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
                  json_t **ret_verdict)
 {
@@ -547,7 +566,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     r->began_us = tick_now_us();
     tick_catch_interrupts();
 
-    int code = run_folder_make(h, options->scenario->name, r->folder);
+    int code = make_folder(r);
     if (code == OUTCOME_DONE) {
         code = start(r);
     }
@@ -575,9 +594,9 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
         recorded = false; /* without the result of a --judge, it would be judged a pass */
     }
 
-    if (*ret_verdict != NULL) {
+    if (*ret_verdict != NULL && options->folder == NULL) {
         run_folder_point(h, r->folder);
-    } else if (!recorded) {
+    } else if (*ret_verdict == NULL && !recorded) {
         workdir_remove(r->folder); /* an unfinished run is not kept */
     }
 

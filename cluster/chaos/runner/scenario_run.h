@@ -22,6 +22,7 @@ struct scenario_run_options {
     const char *profile;
     uint64_t seed;
     bool seed_set;
+    const char *folder;        /* of a real run; NULL: a new one, which becomes the latest */
     const char *report_folder; /* NULL: only the run's folder */
     const char *cluster;       /* the cluster's name, for --here */
     bool here;                 /* use a cluster that is already up */

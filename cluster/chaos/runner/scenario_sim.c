@@ -381,10 +381,11 @@ static void conclude(const struct scenario_sim *s, const struct history *h, json
     }
 }
 
-static int keep(struct scenario_sim *s, const struct history *h, const json_t *steps,
+static int keep(struct scenario_sim *s, const struct history *h, json_t *steps,
                 json_t **ret_verdict)
 {
     const struct scenario_sim_options *o = s->options;
+    scenario_record_request(&s->phases, "sim", o->topology == NULL && o->profile == NULL, steps);
     const struct runfile_scenario rehearsal = {.scenario = o->scenario->name,
                                                .title = o->scenario->title,
                                                .promises = o->scenario->promises,
@@ -393,7 +394,7 @@ static int keep(struct scenario_sim *s, const struct history *h, const json_t *s
                                                .steps = steps,
                                                .delivered_us = s->phases.delivered_us};
     TRY(sim_run_keep(o->folder, h, &rehearsal));
-    TRY(scenario_record_keep(&s->phases, o->folder));
+    TRY(scenario_record_keep(&s->phases, steps, o->folder));
 
     json_t *verdict = NULL;
     TRY(judge_again(o->folder, NULL, &verdict));
@@ -458,10 +459,18 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
         ret->tradeoffs[h.topology->policies.partition] =
             tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
     }
+    const size_t judges_n = ret->results_n;
     conclude(s, &h, steps, ret);
 
     if (s->may_run_on && ret->verdict == VERDICT_INCONCLUSIVE && history_fault(&h) != NULL) {
         s->epilogue = scenario_epilogue_plan(&s->phases, ret->results, ret->results_n);
+    }
+
+    /* The bounds have no say in the epilogue, in which an event that is still due may come. */
+    if (!s->epilogue.is_due && json_object_get(steps, "at_most") != NULL) {
+        ret->results_n = judges_n;
+        judged_bounds(&h, steps, ret->results, &ret->results_n);
+        conclude(s, &h, steps, ret);
     }
 
     int code = OUTCOME_DONE;

@@ -33,7 +33,7 @@ struct scenario_sim_options {
     json_t *figures;        /* an object that gets the figures of judged_figures; may be NULL */
     int64_t begin_us;       /* the true time of the start; 0 for an exact scenario */
     const char *folder;     /* where the run is kept; NULL: nowhere */
-    json_t *at_most;        /* bounds on the timings of a run that is kept; may be NULL */
+    json_t *at_most;        /* bounds on the timings, before the scenario's; may be NULL */
     enum audit_scope audit; /* of the check STATE-SIM */
     const struct scenario_source *source; /* replaces the steps of a timed exercise; may be NULL */
     bool failed_only;                     /* the run is kept only if it fails */

@@ -15,6 +15,12 @@ bool scenario_virtual_is(const char *backend)
     return backend != NULL && strcmp(backend, SCENARIO_VIRTUAL_BACKEND) == 0;
 }
 
+enum audit_scope scenario_virtual_audit(const struct scenario *s)
+{
+    const bool is_drawn_site = scenario_is_seed(s) && s->drawn;
+    return is_drawn_site && s->actions_count == 0 && !s->raft_trace ? AUDIT_ALL : AUDIT_SAFETY;
+}
+
 /* The name has the seed and the policy, because one command may start several runs in a second. */
 static int make_folder(const struct workdir *h, const struct scenario *s, uint64_t seed,
                        char ret[WORKDIR_PATH_MAX])
@@ -42,7 +48,8 @@ int scenario_virtual_run(const struct workdir *h, const struct scenario_run_opti
         .seed = options->seed_set ? options->seed : strtoull(scenario_seed(s), NULL, 10),
         .folder = folder,
         .at_most = options->at_most,
-        .audit = AUDIT_SAFETY,
+        .audit = options->topology == NULL && options->profile == NULL ? scenario_virtual_audit(s)
+                                                                       : AUDIT_SAFETY,
         .quiet = options->quiet};
 
     if (o.topology != NULL && options->word != NULL) {

@@ -3,6 +3,7 @@ rehome_library(scenario
         all_nodes.c
         bundled_promises.c
         scenario.c
+        scenario_bounds.c
         scenario_checks.c
         scenario_compile.c
         scenario_entries.c

@@ -9,6 +9,7 @@
 #include "cluster/chaos/scenario/scenario_time.h"
 #include "cluster/chaos/scenario/scenario_whom.h"
 #include "cluster/judge/check/promise/promise.h"
+#include "cluster/judge/figures/timings.h"
 #include "cluster/lab/fault/cut.h"
 #include "cluster/lab/fault/fault_params.h"
 #include "cluster/sim/sim_bug.h"
@@ -343,6 +344,13 @@ struct scenario_log {
     uint32_t terms_count;
 };
 
+/* The field `at_most`: milliseconds as they are written; "": no bound (scenario_bounds.h). */
+struct scenario_bounds {
+#define SCENARIO_BOUND(field, key) char field[24];
+    TIMINGS_MAP(SCENARIO_BOUND)
+#undef SCENARIO_BOUND
+};
+
 struct scenario_trigger {
     char name[NAME_LEN];
     enum fault_kind how;
@@ -382,6 +390,7 @@ struct scenario {
     uint32_t table_count;
     struct promise *promises;
     uint32_t promises_count;
+    struct scenario_bounds at_most;
     struct scenario_step *given, *when, *then, *finally;
     uint32_t given_count, when_count, then_count, finally_count;
     struct scenario_entry *faults; /* in the order of time */

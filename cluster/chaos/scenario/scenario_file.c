@@ -1,5 +1,6 @@
 #include "cluster/chaos/scenario/scenario_file.h"
 
+#include "cluster/chaos/scenario/scenario_bounds.h"
 #include "cluster/chaos/scenario/scenario_entries.h"
 #include "cluster/chaos/scenario/scenario_frame.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
@@ -9,6 +10,7 @@
 #include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/check/check.h"
 #include "cluster/sim/sim_clock.h"
+#include "cluster/terminal/memory_text.h"
 #include "node/base/name.h"
 #include "node/base/nearest.h"
 #include "node/base/number.h"
@@ -135,6 +137,7 @@ static const cyaml_schema_value_t promise_schema = {
     CYAML_FIELD_UINT("servers", MAYBE, struct scenario, servers),                    \
     CYAML_FIELD_MAPPING_PTR("raft", CYAML_FLAG_POINTER | MAYBE, struct scenario, raft, \
                             topology_raw_raft_fields),                               \
+    CYAML_FIELD_MAPPING("at_most", MAYBE, struct scenario, at_most, scenario_bounds_fields), \
     CYAML_FIELD_IGNORE("sweep", MAYBE), /* experiment.h reads it */                  \
     TAIL_FIELDS(frame, frame),                                                       \
     CYAML_FIELD_END
@@ -477,6 +480,7 @@ static enum err judge(struct yaml_file *f, struct scenario *s)
     judge_backends(f, s, needs);
     judge_needs(f, s);
     judge_promises(f, s);
+    scenario_bounds_judge(f, &s->at_most);
     return f->faults == 0 ? ERR_OK : ERR_INVALID;
 }
 
@@ -668,6 +672,7 @@ void scenario_file_print(FILE *out, const struct scenario *s)
     } else if (scenario_is_exercise(s)) {
         scenario_servers_print(out, s);
     }
+    scenario_bounds_print(out, &s->at_most);
 
     /* With the frame's trigger, the copy would need a fault to pass. */
     struct scenario tail = *s;
@@ -675,6 +680,16 @@ void scenario_file_print(FILE *out, const struct scenario *s)
         tail.triggers_count = 0;
     }
     yaml_print_mapping(out, &tail_schema, &tail, keeps_zero);
+}
+
+char *scenario_file_text(const struct scenario *s)
+{
+    char *text = NULL;
+    size_t length = 0;
+    FILE *out = memory_text(&text, &length);
+    scenario_file_print(out, s);
+    memory_text_end(out);
+    return text;
 }
 
 void scenario_file_free(struct scenario **scenario)

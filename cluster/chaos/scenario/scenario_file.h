@@ -22,5 +22,7 @@ void scenario_file_drop_local(struct scenario *s);
 void scenario_file_free(struct scenario **scenario);
 /* Print as a file that loads to the same scenario. */
 void scenario_file_print(FILE *out, const struct scenario *s);
+/* The same as a text, which the caller frees. */
+char *scenario_file_text(const struct scenario *s);
 
 #endif

@@ -9,7 +9,7 @@ rehome_library(search
         trial_quest.c
         trial_shrink.c
         trial_watch.c
-    USES runner)
+    USES runner shrink)
 
 # A program finds the supplied topologies only from two folders below the build (bundled_files.c).
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/cluster/chaos)

@@ -213,33 +213,13 @@ void trial_play_quest_seed(const struct trial_quest *q, uint64_t seed, struct tr
 
 struct trial_failure trial_play_crash(const char *message)
 {
-    struct trial_failure f = {.check = TRIAL_PLAY_CRASH};
+    struct trial_failure f = {.check = SAME_FAILURE_CRASH};
     snprintf(f.observed, sizeof f.observed, "%s", message);
     return f;
 }
 
-/* The audit says "S2 at 31 ms: RULE: VALUES". Returns the length of the rule. */
-static size_t find_rule(const struct trial_failure *f, const char **ret_rule)
-{
-    const char *colon = strchr(f->observed, ':');
-    *ret_rule = colon != NULL ? colon + 1 : f->observed;
-    return strcspn(*ret_rule, ":");
-}
-
 bool trial_play_fails_alike(const struct trial_failure *a, const struct trial_failure *b)
 {
-    if (a->check[0] == '\0' || strcmp(a->check, b->check) != 0) {
-        return false;
-    }
-    if (strcmp(a->check, TRIAL_PLAY_CRASH) == 0) {
-        return strcmp(a->observed, b->observed) == 0;
-    }
-    if (strcmp(a->check, AUDIT_CHECK) != 0) {
-        return true;
-    }
-
-    const char *rule_a = NULL;
-    const char *rule_b = NULL;
-    const size_t length = find_rule(a, &rule_a);
-    return find_rule(b, &rule_b) == length && memcmp(rule_a, rule_b, length) == 0;
+    return a->check[0] != '\0' && strcmp(a->check, b->check) == 0 &&
+           same_failure_rule(a->check, a->observed, b->observed);
 }

@@ -4,9 +4,8 @@
 #define CLUSTER_CHAOS_SEARCH_TRIAL_PLAY_H
 
 #include "cluster/chaos/search/trial_quest.h"
+#include "cluster/chaos/shrink/same_failure.h"
 #include "cluster/judge/check/history/verdict.h"
-
-#define TRIAL_PLAY_CRASH "crash" /* in place of the id of a check */
 
 /* The check that failed first. */
 struct trial_failure {

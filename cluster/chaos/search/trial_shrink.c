@@ -2,6 +2,7 @@
 
 #include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/search/trial_aim.h"
+#include "cluster/chaos/shrink/halving.h"
 #include "cluster/sim/sim_pages.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/memory.h"
@@ -33,6 +34,8 @@ struct walk {
     uint32_t length;  /* of the least, as length_of gives it */
     uint32_t in_vain; /* tries since the last gain */
     bool has_begun, has_least, polishes;
+    struct halving halving; /* of the steps of the least, before the polish */
+    bool is_cut;            /* `next` is the least without the first cut of `halving` */
 };
 
 struct job {
@@ -66,8 +69,7 @@ static void shift(struct trial *t, uint32_t first, int64_t to_us)
 
 static void remove_steps(struct trial *t, uint32_t first, uint32_t n)
 {
-    t->steps_n -= n;
-    memmove(&t->steps[first], &t->steps[first + n], (t->steps_n - first) * sizeof t->steps[0]);
+    halving_remove((struct halving_cut){first, n}, t->steps, sizeof t->steps[0], &t->steps_n);
 }
 
 /* -- The changes. -- */
@@ -374,17 +376,50 @@ static void play_seed(const struct job *job, struct walk *w, struct trial_result
     }
 }
 
-static void play_change(const struct job *job, struct walk *w, struct trial_result *ret)
+/* Play `next`, and let `chance` draw further steps until there are `steps_n`. */
+static void play_next(const struct job *job, struct walk *w, uint64_t chance, uint32_t steps_n,
+                      struct trial_result *ret)
 {
-    w->next = w->least.trial;
-    const uint32_t steps_n = change(w, &w->next);
-    const uint64_t chance = rand_next(&w->rand);
-
     if (job->quest != NULL) {
         trial_play_quest(job->quest, &w->next, trial_aim_sibling(w->least.seed, chance), steps_n,
                          ret);
     } else {
         trial_play(&w->next, chance, steps_n, ret);
+    }
+}
+
+static void play_change(const struct job *job, struct walk *w, struct trial_result *ret)
+{
+    w->next = w->least.trial;
+    const uint32_t steps_n = change(w, &w->next);
+    play_next(job, w, rand_next(&w->rand), steps_n, ret);
+}
+
+static void play_cut(const struct job *job, struct walk *w, struct trial_result *ret)
+{
+    const struct halving_cut cut = halving_cut(&w->halving, 0);
+    w->next = w->least.trial;
+    w->is_cut = true;
+    remove_steps(&w->next, cut.first, cut.n);
+    play_next(job, w, 0, w->next.steps_n, ret);
+}
+
+/* A trial ends at its failure, so a cut may take later steps with it. The halving then begins
+ * again. */
+static void take_result(const struct job *job, struct walk *w, const struct trial_result *result)
+{
+    const uint32_t steps_n = w->least.trial.steps_n;
+    consider(job, w, result);
+    if (!w->is_cut) {
+        return;
+    }
+
+    w->is_cut = false;
+    w->in_vain = 0;
+    if (w->least.trial.steps_n < steps_n) {
+        w->halving = halving_of(w->least.trial.steps_n);
+    } else {
+        halving_refuse(&w->halving, 1);
     }
 }
 
@@ -405,6 +440,10 @@ static void run_walk(void *context, uint64_t piece, void *state)
         consider(job, w, &result);
     }
 
+    while (has_something(w) && halving_offers(&w->halving) > 0) {
+        play_cut(job, w, &result);
+        take_result(job, w, &result);
+    }
     while (has_something(w) && w->in_vain < job->patience && w->least.played < TRIES_MAX) {
         play_change(job, w, &result);
         consider(job, w, &result);
@@ -414,7 +453,7 @@ static void run_walk(void *context, uint64_t piece, void *state)
 static void on_crash(void *context, uint64_t, void *state, const char *message)
 {
     const struct trial_result crash = {.failure = trial_play_crash(message)};
-    consider(context, state, &crash);
+    take_result(context, state, &crash);
 }
 
 static void on_done(void *context, uint64_t piece, const void *state, const char *)
@@ -484,12 +523,13 @@ static bool shrink_starts(struct job *job, uint32_t n)
     }
 
     best->polishes = true;
+    best->halving = halving_of(best->least.trial.steps_n);
     return whole && walk_all(job, 1, POLISH_PATIENCE);
 }
 
 static struct walk start_of(uint64_t seed)
 {
-    return (struct walk){.least.seed = seed, .rand = {seed}};
+    return (struct walk){.least.seed = seed, .rand = {seed}, .halving = halving_of(0)};
 }
 
 static void end_job(struct job *job, struct trial_shrunk *ret)

@@ -1,9 +1,10 @@
 /* trial_shrink: from a trial that fails to a short exercise that fails by the same rule.
  *
- * To leave out one step shifts all later events, so the usual halving soon gets stuck. This is a
- * random walk instead. It changes the trial in some way, plays it, and goes on from there if it
- * still fails and is no longer. After the first descent, several walks set out from the shortest
- * trial, in rounds. At the end it accepts only changes that make the file plainer: fewer servers,
+ * To leave out one step shifts all later events, so halving (halving.h) soon gets stuck. A random
+ * walk therefore comes first. It changes the trial in some way, plays it, and goes on from there if
+ * it still fails and is no longer. After the first descent, several walks set out from the shortest
+ * trial, in rounds. Halving then takes out each step that chance has overlooked. At the end the
+ * walk accepts only changes that make the file plainer: fewer servers,
  * default settings, round and early times. The same seed always gives the same exercise, on any
  * number of cores. */
 #ifndef CLUSTER_CHAOS_SEARCH_TRIAL_SHRINK_H

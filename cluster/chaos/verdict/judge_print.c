@@ -282,12 +282,35 @@ static void put_files(FILE *out, const json_t *verdict)
     }
 }
 
-void judge_print_ending(FILE *out, const json_t *verdict)
+void judge_print_shrink(FILE *out, const json_t *verdict)
 {
     char run[WORKDIR_PATH_MAX];
-    judge_print_sentences(out, verdict);
-    put_command(out, "  list them:", "rehome check --all-checks", path(verdict, "run", run));
+    const bool is_lesson = json_object_get(json_object_get(verdict, "ending"), "lesson") != NULL;
+    if (!is_lesson &&
+        strcmp(json_text_at(verdict, "verdict"), check_verdict_text(VERDICT_FAIL)) == 0) {
+        put_command(out, "  shrink it:", "rehome shrink", path(verdict, "run", run));
+    }
+}
+
+static void put_ending(FILE *out, const json_t *verdict, struct judge_print_form form)
+{
+    char run[WORKDIR_PATH_MAX];
+    put_sentences(out, verdict, form.all_checks);
+    if (form.all_checks) {
+        print_checks(verdict);
+    } else {
+        put_command(out, "  list them:", "rehome check --all-checks", path(verdict, "run", run));
+    }
+
+    if (!form.is_shrunk) {
+        judge_print_shrink(out, verdict);
+    }
     put_files(out, verdict);
+}
+
+void judge_print_ending(FILE *out, const json_t *verdict)
+{
+    put_ending(out, verdict, (struct judge_print_form){.all_checks = false});
 }
 
 void judge_print_line(FILE *out, const json_t *verdict)
@@ -313,14 +336,7 @@ const json_t *judge_print_first_reason(const json_t *verdict)
 
 void judge_print(const json_t *verdict, struct judge_print_form form)
 {
-    if (form.all_checks) {
-        put_sentences(stdout, verdict, true);
-        print_checks(verdict);
-        put_files(stdout, verdict);
-    } else {
-        judge_print_ending(stdout, verdict);
-    }
-
+    put_ending(stdout, verdict, form);
     if (form.last_line) {
         judge_print_line(stdout, verdict);
     }

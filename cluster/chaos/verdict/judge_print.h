@@ -12,6 +12,7 @@
 struct judge_print_form {
     bool all_checks; /* add the table of the checks, and the figures */
     bool last_line;  /* end with judge_print_line */
+    bool is_shrunk;  /* do not propose `rehome shrink` */
 };
 
 /* The ending on stdout. */
@@ -22,6 +23,8 @@ void judge_print_ending(FILE *out, const json_t *verdict);
 void judge_print_sentences(FILE *out, const json_t *verdict);
 /* One of its reasons, with the evidence and the advice. */
 void judge_print_reason(FILE *out, const json_t *verdict, const json_t *reason);
+/* The line that proposes `rehome shrink`, if the run has failed. A lesson fails on purpose. */
+void judge_print_shrink(FILE *out, const json_t *verdict);
 /* "subscriber-fails: pass, 38 of 38 checks passed" */
 void judge_print_line(FILE *out, const json_t *verdict);
 

@@ -1,5 +1,6 @@
 #include "cluster/lab/fault/fault_params.h"
 
+#include "node/base/err.h"
 #include "node/base/number.h"
 
 #include <stdio.h>
@@ -123,6 +124,52 @@ struct fault_amounts fault_params_amounts(const struct fault_params *params)
                                   .loss_ppm =
                                       (int32_t)(of[FAULT_PARAMS_LOSS] * 1000000 / FAULT_PARAMS_ALL),
                                   .rate_kbit = (int32_t)(of[FAULT_PARAMS_RATE] / 1000)};
+}
+
+/* Times of whole seconds are spelt so, which keeps a skew of a year short enough. */
+static void spell(enum unit unit, int64_t value, char *ret, size_t size)
+{
+    switch (unit) {
+    case UNIT_TIME:
+        if (value % 1000000 == 0) {
+            snprintf(ret, size, "%llds", (long long)(value / 1000000));
+        } else {
+            snprintf(ret, size, "%.15gms", (double)value / 1000);
+        }
+        return;
+    case UNIT_SHARE:
+        snprintf(ret, size, "%.15g%%", (double)value / 1000);
+        return;
+    case UNIT_BITS:
+        snprintf(ret, size, "%.15gmbit", (double)value / 1000000);
+        return;
+    case UNIT_BYTES:
+        snprintf(ret, size, "%lldk", (long long)(value / 1024));
+        return;
+    }
+    UNREACHABLE("there is no other unit");
+}
+
+struct fault_params fault_params_of(enum fault_kind kind, const struct fault_amounts *a)
+{
+    const int64_t of[FAULT_PARAMS_PARTS] = {[FAULT_PARAMS_LATENCY] = a->amount,
+                                            [FAULT_PARAMS_JITTER] = a->jitter_us,
+                                            [FAULT_PARAMS_LOSS] =
+                                                (int64_t)a->loss_ppm * FAULT_PARAMS_ALL / 1000000,
+                                            [FAULT_PARAMS_RATE] = (int64_t)a->rate_kbit * 1000,
+                                            [FAULT_PARAMS_SKEW] = a->amount,
+                                            [FAULT_PARAMS_CPU] = a->amount,
+                                            [FAULT_PARAMS_MEMORY] = a->amount};
+
+    struct fault_params params = {{""}};
+    for (enum fault_params_part p = 0; p < FAULT_PARAMS_PARTS; p++) {
+        char text[FAULT_PARAMS_TEXT_LEN];
+        spell(rows[p].unit, of[p], text, sizeof text);
+        if ((fault_params_parts(kind) >> p & 1) != 0 && (of[p] != 0 || kind != FAULT_SLOW)) {
+            (void)fault_params_set(&params, p, text);
+        }
+    }
+    return params;
 }
 
 const char *fault_params_text(const struct fault_params *params, char ret[FAULT_PARAMS_TEXT_LEN])

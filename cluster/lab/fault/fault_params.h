@@ -42,6 +42,8 @@ bool fault_params_set(struct fault_params *params, enum fault_params_part part, 
 /* Microseconds, parts of FAULT_PARAMS_ALL, bits a second, or bytes; 0 if it was not specified. */
 int64_t fault_params_value(const struct fault_params *params, enum fault_params_part part);
 struct fault_amounts fault_params_amounts(const struct fault_params *params);
+/* The reverse, for a fault of that kind. An amount that is not valid is left out. */
+struct fault_params fault_params_of(enum fault_kind kind, const struct fault_amounts *amounts);
 /* All parts that are set, each after a space: " 80ms ~20ms 1%". */
 const char *fault_params_text(const struct fault_params *params, char ret[FAULT_PARAMS_TEXT_LEN]);
 

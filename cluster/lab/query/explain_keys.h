@@ -16,6 +16,9 @@
     X("records_cut",                                                                          \
       "of a fault: the partial call records that it left in the database; in `impact`: "      \
       "legs with one partial record")                                                         \
+    X("faults_before", "of `shrink`: the faults of the run that failed")                      \
+    X("tries", "of `shrink`: how often it played its result on real processes")               \
+    X("tries_failed", "of `shrink`: how many of those runs failed the check")                 \
     X("faults_left_out", "the faults of the list that were skipped")                          \
     X("trials_unplayed", "of a row of a sweep: the trials whose fault was not made")          \
     X("trials_put_off", "of a row of a sweep: the trials in which a fault came late")         \

@@ -88,6 +88,11 @@ bool report_ending_write(FILE *f, const struct judged *j)
         put_reason(f, json_array_get(reasons, i));
     }
     put_between(f, "<p>", json_text_at(ending, "also"), "</p>");
+    if (j->verdict == VERDICT_FAIL && lesson == NULL && j->figures.effects.faults_n > 1) {
+        fputs("<p>To find the few faults that cause this, type <code>rehome shrink .</code> in the "
+              "folder of the run.</p>",
+              f);
+    }
     for (size_t i = 0; i < json_array_size(programs); i++) {
         put_between(f, "<p>", json_string_value(json_array_get(programs, i)), "</p>");
     }
