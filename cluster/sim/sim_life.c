@@ -85,6 +85,7 @@ static void new_node(struct sim_life *l, const struct sim_life_config *c)
 
     struct replica *replica = &l->node->member.replica;
     l->options = c->raft;
+    l->watch.pace = c->raft.thins_logs ? REPLICA_WATCH_THIN : REPLICA_WATCH_EXACT;
     l->watch.timers = c->raft.trace_messages;
     replica->round_trip.us = 2 * c->raft.latency.us;
     replica->timers_held = c->raft.timers_held;
@@ -228,7 +229,7 @@ bool sim_life_raft_blocked(const struct sim_life *l)
 void sim_life_raft_watch(struct sim_life *l, struct instant now)
 {
     if (l->options.trace_logs) {
-        (void)replica_watch_look(&l->watch, &l->node->member.replica, now);
+        replica_watch_look(&l->watch, &l->node->member.replica, now);
     }
 }
 

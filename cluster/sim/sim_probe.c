@@ -156,6 +156,8 @@ void sim_probe_workload(struct sim_probe *l, struct workload_plan plan)
     } else {
         workload_end(&l->workload, now_of(l));
     }
+
+    send_frames(l);
     on_workload_due(l, NULL, 0);
 }
 

@@ -10,6 +10,7 @@
 
 struct sim_raft_options {
     bool trace_logs;         /* entries, indexes and votes, as real nodes do (replica_watch) */
+    bool thins_logs;         /* only as often as real nodes do, and not at every change */
     bool trace_messages;     /* also every message and election timer */
     struct duration latency; /* added to every message, so that it can be seen in flight */
     enum sim_bug bug;        /* the rule that is off */
@@ -17,5 +18,10 @@ struct sim_raft_options {
     uint64_t timer_seed;     /* varies the election timeouts, and nothing else */
     struct sim_era *era;     /* of the last recovery; sim_world sets it, and it may be NULL */
 };
+
+static inline bool sim_raft_options_trace_all(const struct sim_raft_options *o)
+{
+    return o->trace_logs && !o->thins_logs;
+}
 
 #endif

@@ -138,7 +138,7 @@
       "epoch: index of the entry")                                                                 \
     X(RAFT_LOG, raft_log,                                                                          \
       "the position of a node's log; value: stored; value2: committed; text: applied; epoch: "     \
-      "compacted")                                                                                 \
+      "compacted; reason: a simulation under load does not log every change")                      \
     X(DESKTOP_OPEN, desktop_open,                                                                  \
       "peer, a PG side or a desktop server, has accepted an agent's desktop; value: agent")        \
     X(RAFT_ENTRY, raft_entry,                                                                      \

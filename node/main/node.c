@@ -37,8 +37,6 @@
 #define CLOSE_MS    2000
 #define CLOSE_TURNS 10000
 
-#define WATCH_EVERY_MS 10
-
 struct program {
     const struct main_options *options;
     struct driver *driver;
@@ -53,7 +51,6 @@ struct program {
     struct registry_era era;
     uv_prepare_t prepare;
     struct replica_watch watch;
-    struct instant watch_due;
     uint64_t cluster_of[PROCS_MAX + 1]; /* by peer, if its last greeting named another cluster */
     uint64_t joins; /* the cluster of most nodes, if this folder is not of it; otherwise 0 */
     enum err why;   /* the first error of libraft's disk or network */
@@ -200,15 +197,6 @@ static void note_released(struct program *p)
     }
 }
 
-/* Trace the state of Raft for the live page, at a bounded rate. */
-static void watch_raft(struct program *p, struct instant now)
-{
-    if (instant_reached(now, p->watch_due) &&
-        replica_watch_look(&p->watch, &p->node->member.replica, now)) {
-        p->watch_due = instant_add(now, duration_ms(WATCH_EVERY_MS));
-    }
-}
-
 /* Poll the node after libraft's callbacks and before the driver ends the turn, so that the node's
  * reactions are sent in the same turn. This handle runs before the driver's because libuv calls the
  * most recently started prepare handle first. */
@@ -221,7 +209,7 @@ static void before_end_of_turn(uv_prepare_t *handle)
         node_poll(p->node, now);
         note_caught_up(p);
         note_released(p);
-        watch_raft(p, now);
+        replica_watch_look(&p->watch, &p->node->member.replica, now);
     }
 
     if (p->node->failure != ERR_OK) {

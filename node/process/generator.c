@@ -95,7 +95,9 @@ static void send(struct generator *g, struct instant now, struct generator_opera
                  struct proc_id node)
 {
     o->last = ++g->number;
-    o->first = o->first != 0 ? o->first : o->last;
+    if (o->first == 0) {
+        o->first = o->last;
+    }
     o->owes = node;
     g->nodes[node.v].unanswered++;
     await_answer(g, now, o);

@@ -253,6 +253,14 @@ static void begin_load(struct workload *w, struct instant now, struct workload_l
                                           .send = workload_request_send});
 }
 
+static void tick_loads(struct workload *w, struct instant now)
+{
+    if (w->phase == WORKLOAD_WRITING && workload_plan_has_load(&w->plan)) {
+        workload_load_tick(&w->write_load, now, targets(w, &w->writes));
+        workload_load_tick(&w->read_load, now, targets(w, &w->reads));
+    }
+}
+
 /* -- Answers. -- */
 
 /* Whether a write that was just acknowledged is read through every node. */
@@ -487,6 +495,7 @@ void workload_end(struct workload *w, struct instant now)
 
     schedule_stop(&w->writes);
     schedule_stop(&w->reads);
+    tick_loads(w, now);
     workload_load_stop(&w->write_load, now);
     workload_load_stop(&w->read_load, now);
     if (!has_open_operations(w)) {
@@ -624,10 +633,7 @@ struct instant workload_deadline(const struct workload *w)
 
 void workload_tick(struct workload *w, struct instant now)
 {
-    if (w->phase == WORKLOAD_WRITING && workload_plan_has_load(&w->plan)) {
-        workload_load_tick(&w->write_load, now, targets(w, &w->writes));
-        workload_load_tick(&w->read_load, now, targets(w, &w->reads));
-    }
+    tick_loads(w, now);
     if (!instant_reached(now, w->next)) {
         return;
     }

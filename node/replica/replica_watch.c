@@ -106,6 +106,7 @@ static bool look_at_marks(struct replica_watch *w, const struct replica *r)
     memcpy(w->marks, marks, sizeof marks);
 
     struct event e = {.kind = EVENT_RAFT_LOG,
+                      .reason = w->pace == REPLICA_WATCH_THIN ? REASON_FULL : REASON_NONE,
                       .epoch = (uint32_t)marks[3],
                       .value = (int64_t)marks[0],
                       .value2 = (int64_t)marks[1]};
@@ -190,10 +191,10 @@ static bool look_at_timer(struct replica_watch *w, const struct replica *r, stru
     return true;
 }
 
-bool replica_watch_look(struct replica_watch *w, struct replica *r, struct instant now)
+void replica_watch_look(struct replica_watch *w, struct replica *r, struct instant now)
 {
-    if (!r->running || r->failure != ERR_OK) {
-        return false;
+    if (!r->running || r->failure != ERR_OK || !instant_reached(now, w->due)) {
+        return;
     }
     if (instant_reached(now, w->budget_until)) {
         w->budget_until = instant_add(now, duration_ms(1000));
@@ -207,5 +208,9 @@ bool replica_watch_look(struct replica_watch *w, struct replica *r, struct insta
     const bool marks = look_at_marks(w, r);
     const bool commits = look_at_commits(r);
     const bool timer = w->timers && look_at_timer(w, r, now);
-    return voted || entries || followers || marks || commits || timer;
+
+    const bool any = voted || entries || followers || marks || commits || timer;
+    if (any && w->pace != REPLICA_WATCH_EXACT) {
+        w->due = instant_add(now, duration_ms(REPLICA_WATCH_EVERY_MS));
+    }
 }

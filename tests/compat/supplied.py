@@ -45,6 +45,7 @@ NOT_ADDED = {
     "at_most",  # it changes no run, and adds a check that a lasting fault must fail
     "raft_bug",  # it is meant to fail
     "logs",  # they name the nodes of one topology, and change the indexes that a lesson waits for
+    "clients",  # it excludes `writes`, and makes a simulation commit as fast as it can compute; load.bats plays it
     "drawn",  # it only lets a run skip faults
     "drift_percent",  # only an exercise takes it
     "servers", "raft",  # they replace the topology, and its phones; draw_scenario.py draws such files

@@ -300,6 +300,9 @@ int scenario_phases_run(struct scenario_phases *p, const struct scenario *writte
     if (code == OUTCOME_DONE) {
         code = play_phase(p, "finally", s->finally, s->finally_count);
     }
+    if (code == OUTCOME_DONE && st->setup.has_load) {
+        scenario_workload_await(st); /* a load logs its last waits when it gives them up */
+    }
 
     scenario_pace_end(st);
     return code;

@@ -551,6 +551,7 @@ static struct sim_raft_options raft_options(const struct scenario_sim *sim)
 {
     const struct scenario *s = sim->options->scenario;
     return (struct sim_raft_options){.trace_logs = sim->setup.traces_logs,
+                                     .thins_logs = sim->setup.thins_logs,
                                      .trace_messages = s->raft_trace,
                                      .latency = {s->raft_latency.us},
                                      .bug = s->raft_bug,

@@ -9,6 +9,7 @@
 #include "node/base/memory.h"
 #include "node/base/proc_set.h"
 #include "node/base/raft_only.h"
+#include "node/process/workload.h"
 
 #include <string.h>
 
@@ -35,6 +36,12 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
     /* Thousands of seeds are played, and nobody looks at their logs. */
     const bool traces_logs = s->raft_trace || !scenario_is_seed(s);
 
+    const bool has_load = workload_plan_has_load(
+        &(struct workload_plan){.rate = s->writes, .reads = s->reads, .clients = s->clients});
+
+    /* A load makes 30,000 changes of the logs in a second. A broken rule needs them as evidence. */
+    const bool thins_logs = has_load && !s->raft_trace && s->raft_bug == SIM_BUG_NONE;
+
     return (struct scenario_setup){.is_paced = raft_only(t),
                                    .is_watched = s->lesson > 0 || scenario_is_timed(s),
                                    .is_timed = raft_only(t) && scenario_is_timed(s),
@@ -43,7 +50,9 @@ struct scenario_setup scenario_setup_of(const struct scenario *s, const struct t
                                    .has_one_answer = holds_timers && !measures,
                                    .is_random = s->drawn,
                                    .traces_logs = traces_logs,
+                                   .thins_logs = thins_logs,
                                    .unaudited = why_unaudited(s),
+                                   .has_load = has_load,
                                    .lookups = scenario_lookups(s),
                                    .writes = scenario_writes(s)};
 }

@@ -26,7 +26,9 @@ struct scenario_setup {
      * advice about its file. */
     bool is_random;
     bool traces_logs;      /* the simulation records each entry, for the Raft view */
+    bool thins_logs;       /* but only every 10 ms, as real nodes do */
     const char *unaudited; /* why the simulation cannot audit it; NULL: it can */
+    bool has_load;         /* the workload has too many requests to log each one */
     uint32_t lookups;      /* a second */
     uint32_t writes;       /* of the workload, a second */
 };

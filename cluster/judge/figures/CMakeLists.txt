@@ -34,6 +34,7 @@ rehome_library(figures PURE
         waits.c
     USES base)
 
+rehome_test(catch_up USES figures)
 rehome_test(clients USES figures)
 rehome_test(dropped_calls USES figures config)
 rehome_test(tradeoff USES figures check good_run)

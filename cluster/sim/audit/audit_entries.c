@@ -296,7 +296,7 @@ void audit_entries_look(struct audit_node *n)
                       "%s lists its log from entry %" PRIu64 ", and it begins with entry %llu",
                       n->name, r->log.first, r->raft.trail.offset + 1);
     audit_rule_always(n->c,
-                      !n->audit->shared->raft.trace_logs ||
+                      !sim_raft_options_trace_all(&n->audit->shared->raft) ||
                           (uint64_t)n->last[EVENT_RAFT_ENTRY].value == last,
                       "the last entry is not logged: "
                       "%s has entry %" PRIu64 ", and has logged entry %" PRId64 " last",

@@ -154,7 +154,7 @@ void audit_followers_look(struct audit_node *n, const struct replica *r)
                           "the progress of a follower is unknown: "
                           "%s cannot tell how it sends its log to %s",
                           n->name, audit_node_name(n, row->node.v));
-        if (n->audit->shared->raft.trace_logs) {
+        if (sim_raft_options_trace_all(&n->audit->shared->raft)) {
             audit_rule_always(c, f->match == row->match,
                               "the logged match of a follower is wrong: "
                               "%s has logged entry %" PRIu64 " for %s, which has entry %" PRIu64,

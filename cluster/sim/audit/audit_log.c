@@ -96,7 +96,7 @@ static void look_at_node(struct audit *a, struct audit_case c, const struct audi
                     audit_rule_name(c), replica_snapshot(r));
     look_at_write(c, p, &n->registry);
 
-    if (a->shared->raft.trace_logs) {
+    if (sim_raft_options_trace_all(&a->shared->raft)) {
         look_at_raft_view(c, p, r);
     }
     if (n->member.serving) {

@@ -1,9 +1,9 @@
 /* RAFT-4 compares each commit of a leader with what the voters logged as stored (raft_log).
  *
  * A simulated node logs every change, so its last mark shows what it had at the commit. A real node
- * logs at most every 10 ms, so only its next mark can prove that it lacked the entry. For example,
- * sub1 commits entry 57 at 4.000 s. If pub at 4.003 s and sub2 at 4.008 s have stored only 56, the
- * rule is broken. */
+ * logs at most every 10 ms, and so does a simulated one under load. Only its next mark can prove
+ * that it lacked the entry. For example, sub1 commits entry 57 at 4.000 s. If pub at 4.003 s and
+ * sub2 at 4.008 s have stored only 56, the rule is broken. */
 #include "cluster/judge/check/invariant/judges.h"
 
 #include "cluster/judge/check/history/counted.h"
@@ -72,6 +72,11 @@ static bool has_lost_log(const struct commit *c, const struct event *mark)
 
 /* -- One commit. -- */
 
+static bool logs_every_change(const struct commit *c)
+{
+    return c->h->exact && c->mark->reason == REASON_NONE;
+}
+
 /* The mark that shows the most that the node can have had at the commit; or NULL. */
 static const struct event *witness_of(const struct commit *c, struct proc_id node)
 {
@@ -81,8 +86,8 @@ static const struct event *witness_of(const struct commit *c, struct proc_id nod
     }
 
     const size_t after = history_from(h, c->mark->at.us + margin_us(c, node) + 1);
-    return h->exact ? history_last(h, EVENT_RAFT_LOG, node, after)
-                    : history_next(h, EVENT_RAFT_LOG, node, after);
+    return logs_every_change(c) ? history_last(h, EVENT_RAFT_LOG, node, after)
+                                : history_next(h, EVENT_RAFT_LOG, node, after);
 }
 
 /* A node that installs a snapshot logs 0 as stored, whatever it has. */
@@ -110,7 +115,7 @@ static void report(const struct commit *c, struct members members, struct disks 
     char voters[MEMBERS_NAMES_LEN], lacking[MEMBERS_NAMES_LEN];
     ret->example = check_example_of(c->mark);
     ret->example.kind = EVENT_RAFT_LOG;
-    if (!c->h->exact) {
+    if (!logs_every_change(c)) {
         PROC_SET_EACH (node, d.lack & members.voters) {
             ret->example.evidence_us = max(ret->example.evidence_us, witness_of(c, node)->at.us);
         }

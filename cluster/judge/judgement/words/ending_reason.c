@@ -544,7 +544,15 @@ static int64_t waited_since(const struct telling *t, int64_t at_us)
     return HISTORY_FOREVER;
 }
 
-/* The reason's own advice, unless the timers explain a missed deadline; a new reference. */
+/* Whether writes of a load waited for as long as the leader waits for a silent node. */
+static bool was_overloaded(const struct telling *t, int64_t from_us, int64_t until_us)
+{
+    const struct throughput_sample load =
+        throughput_slice(&t->j->figures.client.write_rate, from_us, until_us);
+    return throughput_mean_us(&load) >= t->h->topology->timers.node_down_after.us;
+}
+
+/* The reason's own advice, unless timers or a load explain a missed deadline; a new reference. */
 static json_t *advice_json(const struct telling *t)
 {
     char timers[SHORT_TIMERS_LEN] = "";
@@ -563,6 +571,11 @@ static json_t *advice_json(const struct telling *t)
     const int64_t at_us = has_time ? t->r->example.at_us : t->h->end_us;
     const int64_t from_us = waited_since(t, at_us);
     if (t->r->verdict == VERDICT_FAIL && from_us < at_us) {
+        if (was_overloaded(t, from_us, at_us)) {
+            return json_string("The load was more than the cluster could commit. A node that is "
+                               "behind then gets entries no faster than new ones come, and never "
+                               "catches up. Lower `writes` or `clients`, or end the load sooner.");
+        }
         (void)short_timers_advice(t->j, from_us, at_us, timers);
     }
     return json_text_of(timers[0] != '\0' ? timers : t->advice);

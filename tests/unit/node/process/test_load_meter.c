@@ -1,6 +1,7 @@
 #include "node/process/load_meter.h"
 
 #include "node/base/event_values.h"
+#include "node/base/minmax.h"
 #include "node/base/rand.h"
 #include "tests/unit/unit.h"
 
@@ -42,7 +43,7 @@ TEST(test_load_meter__a_million_waits_are_all_counted_in_few_events_and_within_a
     begin();
     for (int i = 0; i < 1000000; i++) {
         const int64_t us = rand_between(&rand, 0, INT64_C(1) << rand_below(&rand, 30));
-        longest_us = us > longest_us ? us : longest_us;
+        longest_us = max(longest_us, us);
         load_meter_succeed(&meter, (struct duration){us}, 1);
     }
     end_stretch((struct duration){0});

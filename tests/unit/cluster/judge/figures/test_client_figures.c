@@ -193,3 +193,46 @@ TEST_WITH(test_client_figures__the_first_refused_read_by_hand_goes_before_those_
     assert_int_equal(client.refused.number, 4);
     assert_int_equal(client.at_refused.n, 5);
 }
+
+static void load_waited(int64_t at_ms, int64_t n, int64_t mean_ms)
+{
+    logs(EVENT_LOAD_WAITED, at_ms,
+         (struct event){.value = n, .value2 = mean_ms * MS, .epoch = 7, .text = EVENT_LOAD_WRITES});
+}
+
+TEST_WITH(test_client_figures__a_group_of_a_load_weighs_as_much_as_its_writes, NULL, tear_down)
+{
+    load_waited(1000, 9899, 1);
+    load_waited(1050, 100, 20);
+    load_waited(1100, 1, 300);
+
+    const struct waits_sum sum = sum_of(&client.writes, 2000);
+    assert_int_equal(sum.operations, 10000);
+    assert_int_equal(sum.p50, 1 * MS);
+    assert_int_equal(sum.p99, 20 * MS);
+    assert_int_equal(sum.max, 300 * MS + 7);
+}
+
+TEST_WITH(test_client_figures__a_span_has_the_groups_that_waited_during_it, NULL, tear_down)
+{
+    load_waited(900, 1, 1);
+    load_waited(1500, 10, 1);
+    load_waited(2500, 100, 900);
+    load_waited(2500, 1000, 1);
+
+    assert_int_equal(waits_sum(&client.writes, 1000 * MS, 2000 * MS, 3000 * MS).operations, 110);
+}
+
+TEST_WITH(test_client_figures__writes_that_share_a_retry_are_one_write, NULL, tear_down)
+{
+    for (int64_t nth = 0; nth <= 10; nth++) {
+        due(nth + 1, 1000 + nth * 100, 0);
+    }
+    writes(20, 2000, 5);
+    for (int64_t nth = 0; nth <= 10; nth++) {
+        logs(EVENT_OPERATION_DONE, 2000, (struct event){.value = nth + 1, .value2 = 20});
+    }
+
+    const struct throughput_sample all = throughput_slice(&client.write_rate, 0, INT64_MAX);
+    assert_int_equal((int64_t)throughput_per_s(&all), 1);
+}

@@ -146,3 +146,19 @@ TEST_WITH(test_replication__a_long_run_keeps_its_figures_in_bounded_memory, set_
     assert_int_equal(sum.commit_max, 500 * MS);
     assert_int_equal(replication_slice(&series, now_us - MS, now_us).commits, 1);
 }
+
+TEST_WITH(test_replication__the_median_lag_is_by_time_and_not_by_events, set_up, tear_down)
+{
+    commits(PUB, 100);
+    hears(PUB, SUB1, 100);
+    hears(PUB, SUB2, 60);
+    const int64_t from_us = now_us;
+
+    now_us += 1000 * MS;
+    for (int64_t match = 91; match <= 100; match++) {
+        hears(PUB, SUB2, match);
+    }
+
+    assert_int_equal(replication_median_lag(&series, from_us, now_us + 500 * MS), 40);
+    assert_int_equal(replication_median_lag(&series, from_us, now_us + 1500 * MS), 0);
+}
