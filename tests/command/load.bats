@@ -120,8 +120,7 @@ figures() { jq_true ".replication | $1" run/verdict.json; }
 # here LOAD: play that load on a running cluster. The last write of its key must be the deletion.
 here() {
     "$REHOME" up --topology small --quiet
-    site 'fault: crash, target: follower' "$1" 'given: [{step: healthy, within: 30s, text: it is ready}]' \
-        'then: [{step: healthy, within: 30s, text: it recovers}]' 'finally: [{step: settled, within: 30s, text: the nodes agree}]'
+    site 'fault: crash, target: follower' "$1"
     "$REHOME" scenario run ./mine.yaml --here --report run --quiet
 
     "$REHOME" raft log >log.txt

@@ -116,9 +116,8 @@ function Load({ kind, all, ...props }: Props & { kind: "write" | "read"; all: Lo
   const share = scaleLinear([0, Math.max(1, ...slices.map((s) => s.per_s ?? 0))], [0, 1]).nice(3);
   const curve = (x: Scale, y: Scale) =>
     line<LoadSlice>()
-      .defined((s) => s.per_s !== null)
       .x((s) => x(s.at_us))
-      .y((s) => y(s.per_s ?? 0))(slices) ?? "";
+      .y((s) => y(s.per_s ?? 0))(slices.filter((s) => s.per_s !== null)) ?? "";
   return (
     <>
       <section>
