@@ -201,7 +201,7 @@
       "the leader confirms a linearizable read by ReadIndex (default), or by a new `entry`")      \
     X("raft", "voters", "how many nodes may vote, up to 7 (default: 5)")                          \
     X("raft", "snapshot_every",                                                                   \
-      "entries between two snapshots, unless they fill 2 MiB first (default: 1024)")              \
+      "entries between two snapshots, unless they fill 2 MiB first (default: 1024, and 10 s)")    \
     X("raft", "snapshot_keeps",                                                                   \
       "entries before a snapshot that stay in the log (default: 64, or `snapshot_every` if that " \
       "is less)")                                                                                 \

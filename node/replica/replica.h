@@ -201,6 +201,7 @@ struct replica {
     struct replica_change changing;
     bool snapshot_ordered;
     uint32_t snapshot_every;
+    uint64_t rests_until; /* by libraft's clock; see replica_fsm_rests */
     struct replica_taking taking;
     struct replica_commits commits;
 

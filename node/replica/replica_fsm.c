@@ -9,7 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SNAPSHOT_BYTES 2097152 /* snapshot after this much log: it is kept in RAM and replayed */
+#define SNAPSHOT_BYTES   2097152 /* snapshot after this much log: it is kept in RAM and replayed */
+#define SNAPSHOT_REST_MS 10000
 
 static void trace(const struct replica *r, const struct event *event)
 {
@@ -96,10 +97,20 @@ static bool is_too_early(const struct replica *r)
     return open != 0 && (open <= raft->last_applied || r->receiving != NULL);
 }
 
+/* A snapshot closes a segment, allocates the next, and syncs and removes files, which delays
+ * commits on the same disk by milliseconds. At 10,000 commands a second, 1,024 entries take only a
+ * fraction of a second, and those delays would make the 99th percentile. A threshold of 1 means
+ * that the snapshot is ordered, or that the log has SNAPSHOT_BYTES. */
+bool replica_fsm_rests(const struct replica *r)
+{
+    return r->config.topology->raft.snapshot_every == 0 && r->raft.legacy.snapshot_threshold > 1 &&
+           r->config.io->time(r->config.io) < r->rests_until;
+}
+
 static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsigned *n_bufs)
 {
     struct replica *r = fsm->data;
-    if (is_too_early(r)) {
+    if (is_too_early(r) || replica_fsm_rests(r)) {
         return RAFT_BUSY;
     }
 
@@ -131,6 +142,7 @@ static int fsm_snapshot(struct raft_fsm *fsm, struct raft_buffer *bufs[], unsign
     *bufs = buf;
     *n_bufs = 1;
     r->log_bytes = 0;
+    r->rests_until = r->config.io->time(r->config.io) + SNAPSHOT_REST_MS;
     raft_set_snapshot_threshold(&r->raft, r->snapshot_every);
 
     struct event event = {.kind = EVENT_RAFT_SNAPSHOT, .text = "taken"};

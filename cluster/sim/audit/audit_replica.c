@@ -6,6 +6,7 @@
 #include "node/base/proc_set.h"
 #include "node/registry/registry_row.h"
 #include "node/replica/member_read.h"
+#include "node/replica/replica_fsm.h"
 #include "node/replica/replica_members.h"
 #include "node/replica/replica_progress.h"
 #include "node/replica/replica_seam.h"
@@ -188,8 +189,9 @@ static void look_at_member(struct audit *a, const struct node *n)
 
     c.subject = replica_snapshot(&m->replica);
     audit_rule_eventually(c, AUDIT_CLEAR,
-                          replica_applied(&m->replica) <=
-                              c.subject + 2 * (uint64_t)m->replica.snapshot_every,
+                          replica_fsm_rests(&m->replica) ||
+                              replica_applied(&m->replica) <=
+                                  c.subject + 2 * (uint64_t)m->replica.snapshot_every,
                           "the log is not compacted: "
                           "%s has a snapshot of entry %" PRIu64 ", and has applied entry %" PRIu64,
                           audit_rule_name(c), c.subject, replica_applied(&m->replica));

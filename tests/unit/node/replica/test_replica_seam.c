@@ -104,6 +104,7 @@ TEST(test_replica_seam__entries_from_before_a_snapshot_are_skipped)
     static uint8_t data[8];
     struct raft_entry entries[3000];
     struct sim_cluster *c = sim_cluster_serving(3, 43);
+    c->topology.raft.snapshot_every = TOPOLOGY_SNAPSHOT_EVERY; /* no rest between two */
     uint32_t leader = sim_cluster_leader(c);
     uint32_t at = (leader + 1) % 3;
     sim_cluster_write(c, 2100);
@@ -224,9 +225,39 @@ TEST(test_replica_seam__a_snapshot_waits_for_the_entries_that_it_would_compact)
     sim_cluster_free(c);
 }
 
+TEST(test_replica_seam__by_default_only_an_order_causes_a_snapshot_soon_after_another)
+{
+    struct sim_cluster *c = sim_cluster_serving(3, 5);
+    const struct sim_node *node = &c->nodes[sim_cluster_leader(c)];
+    sim_cluster_write(c, 3 * TOPOLOGY_SNAPSHOT_EVERY);
+    assert_int_equal(node->taken, 1);
+
+    sim_cluster_run(c, 10000);
+    assert_int_equal(node->taken, 2);
+
+    sim_cluster_write(c, 1);
+    replica_compact(node->replica);
+    sim_cluster_run(c, 100);
+    assert_int_equal(node->taken, 3);
+    sim_cluster_free(c);
+}
+
+TEST(test_replica_seam__a_site_that_sets_snapshot_every_gets_each_snapshot)
+{
+    struct sim_cluster *c = sim_cluster_new(3, 5);
+    c->topology.raft.snapshot_every = TOPOLOGY_SNAPSHOT_EVERY;
+    sim_cluster_start_all(c);
+    sim_cluster_lead(c, 0);
+
+    sim_cluster_write(c, 3 * TOPOLOGY_SNAPSHOT_EVERY + 10);
+    assert_int_equal(c->nodes[0].taken, 3);
+    sim_cluster_free(c);
+}
+
 TEST(test_replica_seam__a_snapshot_that_changes_while_it_is_read_keeps_its_term)
 {
     struct sim_cluster *c = sim_cluster_serving(3, 31);
+    c->topology.raft.snapshot_every = TOPOLOGY_SNAPSHOT_EVERY; /* no rest between two */
     uint32_t old = sim_cluster_leader(c);
     uint32_t leader = (old + 1) % 3;
     uint32_t late = (old + 2) % 3;
