@@ -548,6 +548,11 @@ const struct world *driver_world(struct driver *d)
     return &d->world;
 }
 
+enum err driver_be_punctual(struct driver *driver)
+{
+    return loop_be_punctual(&driver->loop);
+}
+
 uv_loop_t *driver_loop(struct driver *d)
 {
     return &d->loop.uv;

@@ -44,6 +44,8 @@ const struct world *driver_world(struct driver *driver);
 /* The loop, for code that shares it, such as libraft. A turn follows each of its callbacks, so the
  * deadlines and messages that it causes need no extra handling. */
 uv_loop_t *driver_loop(struct driver *driver);
+/* For a generator of load: see loop_be_punctual. */
+MUST_CHECK enum err driver_be_punctual(struct driver *driver);
 /* The keys of the cluster, as they were read at the start. */
 const struct curve_keys *driver_keys(const struct driver *driver);
 /* How often this process has started, this start included. */

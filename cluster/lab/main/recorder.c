@@ -124,6 +124,7 @@ int main(int argc, char **argv)
 
         struct live *live = serve_page(&p, &options.topology);
         struct budget_watch *watch = watch_budget(&p);
+        err_ignore(driver_be_punctual(p.driver), "requests then leave up to a millisecond late");
         code = main_serve(p.driver, &process);
 
         budget_watch_free(&watch);

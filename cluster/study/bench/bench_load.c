@@ -212,6 +212,7 @@ static struct bench_load *replace(const struct bench_site *site, struct proc_id 
         exit(outcome_error(OUTCOME_IO, NULL, "cannot take the place of the %s: %s", name,
                            err_text(err)));
     }
+    err_ignore(driver_be_punctual(l->driver), "requests then leave up to a millisecond late");
 
     l->link = link;
     l->generator.number = COUNTER_FIRST;

@@ -5,10 +5,13 @@
 #include "node/runtime/os/zwatch.h"
 
 #include <stdio.h>
+#include <sys/timerfd.h>
 #include <time.h>
+#include <unistd.h>
 
-#define AT_ONCE_US 100 /* two clock readings this close together count as simultaneous */
-#define TRIES      5
+#define AT_ONCE_US   100 /* two clock readings this close together count as simultaneous */
+#define ALARM_MIN_US 100 /* denser deadlines share a turn, or the loop would never sleep */
+#define TRIES        5
 
 static _Atomic int64_t wall_skew_us; /* atomic: every thread reads it when it logs */
 
@@ -82,6 +85,25 @@ static void on_wakeup(uv_timer_t *)
     /* The timer only has to wake the loop. */
 }
 
+static void on_alarm(uv_poll_t *alarm, int, int)
+{
+    struct loop *loop = alarm->data;
+    uint64_t expirations = 0;
+    if (read(loop->alarm_fd, &expirations, sizeof expirations) > 0) {
+        loop->alarm_at = INSTANT_NEVER;
+    }
+}
+
+/* If this fails, libuv's timer still wakes the loop. */
+static void set_alarm(struct loop *loop, struct instant at)
+{
+    const struct itimerspec time = {.it_value = {at.us / 1000000, at.us % 1000000 * 1000}};
+    if (loop->alarm_fd >= 0 && at.us != loop->alarm_at.us &&
+        timerfd_settime(loop->alarm_fd, TFD_TIMER_ABSTIME, &time, NULL) == 0) {
+        loop->alarm_at = at;
+    }
+}
+
 static void on_idle(uv_idle_t *)
 {
     /* An active idle handle keeps the loop from blocking. */
@@ -134,6 +156,7 @@ static void on_prepare(uv_prepare_t *prepare)
         uv_update_time(&loop->uv);
         uint64_t ms = (uint64_t)(loop->deadline.us - now.us + 999) / 1000;
         uv_timer_start(&loop->timer, on_wakeup, ms, 0);
+        set_alarm(loop, (struct instant){max(loop->deadline.us, now.us + ALARM_MIN_US)});
     }
 }
 
@@ -146,7 +169,7 @@ static void on_check(uv_check_t *check)
 
 enum err loop_init(struct loop *loop)
 {
-    *loop = (struct loop){.deadline = INSTANT_NEVER, .turn_begin = INSTANT_NEVER};
+    *loop = (struct loop){.alarm_fd = -1, .deadline = INSTANT_NEVER, .turn_begin = INSTANT_NEVER};
     if (uv_loop_init(&loop->uv) != 0) {
         return ERR_IO;
     }
@@ -160,6 +183,27 @@ enum err loop_init(struct loop *loop)
     loop->check.data = loop;
     uv_prepare_start(&loop->prepare, on_prepare);
     uv_check_start(&loop->check, on_check);
+    return ERR_OK;
+}
+
+enum err loop_be_punctual(struct loop *loop)
+{
+    if (loop->alarm_fd >= 0) {
+        return ERR_OK;
+    }
+
+    const int fd = timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK | TFD_CLOEXEC);
+    if (fd < 0) {
+        return ERR_IO;
+    }
+    if (uv_poll_init(&loop->uv, &loop->alarm, fd) != 0) {
+        close(fd);
+        return ERR_IO;
+    }
+
+    loop->alarm_fd = fd;
+    loop->alarm.data = loop;
+    uv_poll_start(&loop->alarm, UV_READABLE, on_alarm);
     return ERR_OK;
 }
 
@@ -187,4 +231,8 @@ void loop_deinit(struct loop *loop)
     uv_run(&loop->uv, UV_RUN_DEFAULT);
     int rc = uv_loop_close(&loop->uv);
     ASSERT(rc == 0);
+
+    if (loop->alarm_fd >= 0) {
+        close(loop->alarm_fd);
+    }
 }

@@ -21,6 +21,9 @@ struct loop {
     uv_check_t check;
     uv_idle_t idle;
     uv_timer_t timer;
+    uv_poll_t alarm;
+    int alarm_fd; /* a timerfd; -1 unless the loop is punctual */
+    struct instant alarm_at;
     struct zwatch *watches; /* node/runtime/os/zwatch.h */
     void *context;
     /* Do all work due by `now` and return the next deadline (`now` or earlier: call again). `late`
@@ -34,6 +37,10 @@ struct loop {
 };
 
 MUST_CHECK enum err loop_init(struct loop *loop);
+/* Wake within 0.1 ms of a deadline, and not up to a millisecond later as libuv does. That costs
+ * more turns, so it is only for a process that times requests from when they are due.
+ * Errors   ERR_IO: the loop is as before */
+MUST_CHECK enum err loop_be_punctual(struct loop *loop);
 /* Run turns until loop_stop. */
 void loop_run(struct loop *loop);
 void loop_stop(struct loop *loop);

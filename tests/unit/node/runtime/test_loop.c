@@ -2,6 +2,7 @@
 
 #include "tests/unit/unit.h"
 
+#include <sys/timerfd.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -73,4 +74,33 @@ TEST(test_loop__cpu_time_does_not_count_as_a_stall)
 
     assert_true(late[1].us >= LONG_US);
     assert_true(loop.still.us <= late[1].us - LONG_US);
+}
+
+static struct instant far_turn(void *context, struct instant, struct duration)
+{
+    return *(struct instant *)context;
+}
+
+TEST(test_loop__a_punctual_loop_sets_its_alarm_to_the_microsecond_of_each_deadline)
+{
+    struct instant deadline = instant_add(loop_now(), duration_ms(3600000));
+    assert_int_equal(loop_init(&loop), ERR_OK);
+    assert_int_equal(loop_be_punctual(&loop), ERR_OK);
+    loop.turn = far_turn;
+    loop.context = &deadline;
+
+    for (int i = 0; i < 3; i++) {
+        deadline.us -= 333;
+        uv_run(&loop.uv, UV_RUN_NOWAIT);
+
+        struct itimerspec left;
+        const struct instant before = loop_now();
+        assert_int_equal(timerfd_gettime(loop.alarm_fd, &left), 0);
+        const struct instant after = loop_now();
+
+        const int64_t left_us =
+            left.it_value.tv_sec * INT64_C(1000000) + left.it_value.tv_nsec / 1000;
+        assert_in_range(deadline.us, before.us + left_us, after.us + left_us + 2);
+    }
+    loop_deinit(&loop);
 }
