@@ -3,6 +3,7 @@
  *
  *   bench_etcd ADDRESS puts CLIENTS MS   each client puts its own key in a loop
  *   bench_etcd ADDRESS gets CLIENTS MS   each client reads one key in a loop, linearizably
+ *   bench_etcd ADDRESS rate PER_S MS     puts at an even rate, each timed from when it was due
  *   bench_etcd ADDRESS gap PID SIGNAL    the time from the signal until a later put succeeds
  *
  * etcd loses what a follower forwards to a dead leader, so `gap` sends another put every 2 ms. */
@@ -19,18 +20,20 @@
 #include <time.h>
 #include <unistd.h>
 
-#define PORT        2379
-#define CLIENTS_MAX 5000
-#define PUTS_MAX    1000000
-#define WARM_UP     20
-#define AGAIN_US    2000
-#define SILENCE_MS  10000
-#define BODY_LEN    32
-#define GET_LEN     22 /* a get has only the key of a put */
+#define PORT         2379
+#define CLIENTS_MAX  5000
+#define RATE_CLIENTS 1000 /* puts at a time, as in `rehome bench` */
+#define SECOND_US    INT64_C(1000000)
+#define PUTS_MAX     1000000
+#define WARM_UP      20
+#define AGAIN_US     2000
+#define SILENCE_US   10000000
+#define BODY_LEN     32
+#define GET_LEN      22 /* a get has only the key of a put */
 
 struct put {
     int64_t sent_us;
-    bool good;
+    bool good, open;
 };
 
 static struct put clients[CLIENTS_MAX];
@@ -87,7 +90,7 @@ static void put(struct put *p)
                                strlen(headers[i][0]), strlen(headers[i][1]), 0};
     }
 
-    *p = (struct put){.sent_us = now_us()};
+    *p = (struct put){.sent_us = now_us(), .open = true};
     waiting++;
     need(nghttp2_submit_request(session, NULL, head, sizeof head / sizeof head[0],
                                 &(nghttp2_data_provider){.source.ptr = p, .read_callback = on_body},
@@ -109,6 +112,7 @@ static int on_close(nghttp2_session *s, int32_t stream, uint32_t, void *)
 {
     struct put *p = nghttp2_session_get_stream_user_data(s, stream);
     waiting--;
+    p->open = false;
     if (p->good) {
         took_us[done++] = now_us() - p->sent_us;
     }
@@ -119,7 +123,7 @@ static int on_close(nghttp2_session *s, int32_t stream, uint32_t, void *)
 }
 
 /* Sends all pending output in one write, and reads the replies. Returns false on a timeout. */
-static bool turn(int wait_ms)
+static bool turn(int64_t wait_us)
 {
     static uint8_t bytes[1 << 20];
     const uint8_t *part = NULL;
@@ -130,7 +134,8 @@ static bool turn(int wait_ms)
     }
     need(len == 0 || write(fd, bytes, len) == (ssize_t)len, "cannot write");
 
-    if (poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, wait_ms) != 1) {
+    const struct timespec wait = {wait_us / SECOND_US, wait_us % SECOND_US * 1000};
+    if (ppoll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, &wait, NULL) != 1) {
         return false;
     }
     const ssize_t n = read(fd, bytes, sizeof bytes);
@@ -141,7 +146,7 @@ static bool turn(int wait_ms)
 static void drain(void)
 {
     while (waiting > 0) {
-        need(turn(SILENCE_MS), "no answer");
+        need(turn(SILENCE_US), "no answer");
     }
     need(done > 0, "every put was refused");
 }
@@ -172,6 +177,41 @@ static void dial(const char *address)
     done = 0;
 }
 
+static void finish(int64_t began_us)
+{
+    drain();
+
+    const long long per_s = (long long)done * SECOND_US / (now_us() - began_us);
+    percentile_sort(took_us, done);
+    printf("{\"%s_per_s\": %lld, \"latency_us\": {\"p50\": %lld, \"p99\": %lld}}\n",
+           reading ? "reads" : "registrations", per_s, (long long)percentile_of(took_us, done, 50),
+           (long long)percentile_of(took_us, done, 99));
+}
+
+static void measure_rate(long per_s, long ms)
+{
+    need(per_s > 0 && per_s * ms / 1000 < PUTS_MAX, "the rate is out of range");
+    const int64_t began_us = now_us();
+    size_t client = 0;
+
+    for (int64_t sent = 0, now = began_us; now < began_us + ms * 1000; now = now_us()) {
+        const int64_t due_us = began_us + sent * SECOND_US / per_s;
+        if (waiting == RATE_CLIENTS) {
+            need(turn(SILENCE_US), "no answer");
+        } else if (due_us > now) {
+            turn(due_us - now);
+        } else {
+            do {
+                client = (client + 1) % RATE_CLIENTS;
+            } while (clients[client].open);
+            put(&clients[client]);
+            clients[client].sent_us = due_us;
+            sent++;
+        }
+    }
+    finish(began_us);
+}
+
 static void measure_puts(long n, long ms)
 {
     const int64_t began_us = now_us();
@@ -180,19 +220,14 @@ static void measure_puts(long n, long ms)
     for (long i = 0; i < n; i++) {
         put(&clients[i]);
     }
-    drain();
-
-    const long long per_s = (long long)done * 1000000 / (now_us() - began_us);
-    percentile_sort(took_us, done);
-    printf("{\"%s_per_s\": %lld, \"latency_us\": {\"p50\": %lld}}\n",
-           reading ? "reads" : "registrations", per_s, (long long)percentile_of(took_us, done, 50));
+    finish(began_us);
 }
 
 static void measure_gap(long pid, long signal)
 {
     const int64_t began_us = now_us();
     need(pid > 1 && kill((pid_t)pid, (int)signal) == 0, "no such process");
-    for (int64_t sent = 0; done == 0; turn(1)) {
+    for (int64_t sent = 0; done == 0; turn(1000)) {
         need(sent < CLIENTS_MAX, "no new leader");
         if (now_us() >= began_us + sent * AGAIN_US) {
             put(&clients[sent++]);
@@ -203,7 +238,8 @@ static void measure_gap(long pid, long signal)
 
 int main(int argc, char **argv)
 {
-    need(argc == 5, "usage: bench_etcd ADDRESS puts|gets CLIENTS MS | ADDRESS gap PID SIGNAL");
+    need(argc == 5,
+         "usage: bench_etcd ADDRESS puts|gets CLIENTS MS | rate PER_S MS | gap PID SIGNAL");
     dial(argv[1]);
 
     const long first = strtol(argv[3], NULL, 10);
@@ -211,6 +247,8 @@ int main(int argc, char **argv)
     reading = strcmp(argv[2], "gets") == 0;
     if (reading || strcmp(argv[2], "puts") == 0) {
         measure_puts(first, second);
+    } else if (strcmp(argv[2], "rate") == 0) {
+        measure_rate(first, second);
     } else {
         measure_gap(first, second);
     }

@@ -2,9 +2,9 @@
 #
 #   etcd_fetch                                        unpack the etcd of Debian 13 into $work, on any Debian
 #   etcd_measure puts CLIENTS | gap SIGNAL ROUNDS     on a new cluster; prints JSON with the keys of `rehome bench`
-#   etcd_measure gets CLIENTS | gets-at-follower CLIENTS
+#   etcd_measure gets CLIENTS | gets-at-follower CLIENTS | rate PER_SECOND
 #
-# shellcheck disable=SC2154 # the caller sets work and client
+# shellcheck disable=SC2154 # the caller sets work, client and curve_s
 
 # shellcheck source=tests/jq.bash
 source "${BASH_SOURCE[0]%/*}/../jq.bash"
@@ -65,6 +65,7 @@ etcd_measure() {
     etcd_await
     case $1 in
         puts | gets) "$client" "$etcd_block.$etcd_leader" "$1" "$2" 2000 ;;
+        rate) "$client" "$etcd_block.$etcd_leader" rate "$2" "${curve_s}000" ;;
         gets-at-follower) "$client" "$etcd_block.$((etcd_leader % 3 + 1))" gets "$2" 2000 ;;
     esac
     for ((i = 0; i < ${3:-0}; i++)); do
