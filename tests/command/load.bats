@@ -123,8 +123,8 @@ here() {
     site 'fault: crash, target: follower' "$1"
     "$REHOME" scenario run ./mine.yaml --here --report run --quiet
 
-    "$REHOME" raft log >log.txt
-    grep rehome-trial-5 log.txt | tail -n 1 | grep -q 'off'
+    "$REHOME" raft log --tail 1000 >log.txt
+    grep rehome-trial-5 log.txt | tail -n 1 | grep -q 'is deleted'
 }
 
 # bats test_tags=full

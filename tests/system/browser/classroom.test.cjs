@@ -377,6 +377,27 @@ test("the course has the full views offline, and so has a replay of one lesson",
   }
 });
 
+test("a replay of a load charts its throughput and its waits above the time bar", async () => {
+  const { home, rehome } = makeHome();
+  try {
+    const [file, run] = [join(home, "load.yaml"), join(home, "run")];
+    writeFileSync(file, "servers: 3\nwrites: 5000\nfaults: [{at: 500ms, for: 500ms, fault: crash, target: leader}]\n");
+    rehome("scenario", "run", file, "--backend", "sim", "--report", run);
+    await offline(pathToFileURL(rehome("report", run, "--replay").report).href, async ({ page, sees }) => {
+      await page.getByRole("link", { name: "Replication" }).click();
+      await sees("Wait for a write");
+      const rate = page.getByRole("img", { name: "Throughput of writes over time" });
+      assert.ok((await rate.locator("path[fill=none]").getAttribute("d")).split("L").length > 10);
+
+      const [charts, bar] = [page.locator(".replication"), page.getByRole("button", { name: "End" })];
+      const box = await charts.boundingBox();
+      assert.ok(box.y + box.height <= (await bar.boundingBox()).y);
+    });
+  } finally {
+    rmSync(home, { recursive: true });
+  }
+});
+
 test("a replay of a contact centre shows its failover, its records and the story of a call", async () => {
   const { home, rehome } = makeHome();
   try {
