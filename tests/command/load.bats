@@ -117,6 +117,13 @@ figures() { jq_true ".replication | $1" run/verdict.json; }
     [[ $output == *'leave one of them out'* ]]
 }
 
+@test "real processes need a recorder for a load" {
+    sed '/^recorders:/,+1d' "$BATS_TEST_DIRNAME/../../deploy/topologies/small.yaml" >deaf.yaml
+    site 'fault: crash, target: leader' 'writes: 1000'
+    run -78 "$REHOME" scenario run ./mine.yaml --topology ./deaf.yaml
+    [[ $output == *'a recorder makes the load'* ]]
+}
+
 # here LOAD: play that load on a running cluster. The last write of its key must be the deletion.
 here() {
     "$REHOME" up --topology small --quiet

@@ -123,6 +123,17 @@ static int take_lock(struct run *r)
     return OUTCOME_DONE;
 }
 
+/* A run without its load would pass, and prove nothing of what was asked. */
+static int admit_on(const struct scenario *s, const struct topology *t)
+{
+    if (scenario_setup_of(s, t).has_load && design_kind(t, PROC_RECORDER) == 0) {
+        return outcome_error(OUTCOME_CONFIG,
+                             "add one under `recorders` in the topology, or take --backend sim",
+                             "on real processes a recorder makes the load, and this site has none");
+    }
+    return scenario_setup_admit(s, t);
+}
+
 static int start_here(struct run *r)
 {
     TRY(context_cluster(r->options->cluster, &r->cluster));
@@ -152,7 +163,7 @@ static int start_here(struct run *r)
     }
 
     /* A step may bring back a node that is no member now, so this takes the whole site. */
-    return scenario_setup_admit(r->options->scenario, &r->cluster.topology);
+    return admit_on(r->options->scenario, &r->cluster.topology);
 }
 
 /* Processes need a topology file, so the scenario's own cluster becomes one in the run's folder. */
@@ -179,7 +190,7 @@ static int admit(const struct scenario_run_options *o)
     struct topology *t = memory_new(1, sizeof *t);
     int code = scenario_setup_load(o->scenario, o->topology, o->profile, o->seed, t);
     if (code == OUTCOME_DONE) {
-        code = scenario_setup_admit(o->scenario, t);
+        code = admit_on(o->scenario, t);
     }
 
     topology_deinit(t);
