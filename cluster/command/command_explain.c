@@ -89,7 +89,7 @@ int command_explain(const struct options *o, struct view *)
 static bool follow;
 
 const struct options_spec command_logs_spec = {
-    .examples = "rehome logs sub1\nrehome logs pga --follow",
+    .examples = "rehome logs sub1\nrehome logs sub1 | tail\nrehome logs pga --follow",
     .lacks = OPTIONS_JSON | OPTIONS_NO_WAIT,
     .args_doc = "NAME",
     .doc = "Prints the log of a process.",

@@ -410,6 +410,16 @@ static void offer_synonyms(struct search *s)
     }
 }
 
+static void offer_options(struct search *s)
+{
+    const struct synonym_option *option = NULL;
+    for (size_t i = 0; (option = synonym_option_nth(i)) != NULL; i++) {
+        for (const char *const *word = option->words; *word != NULL; word++) {
+            offer(s, EXPLAIN_OPTION, *word, option->text);
+        }
+    }
+}
+
 static void offer_everything(struct search *s)
 {
     for (unsigned k = EVENT_NONE + 1; k < EVENT_COUNT; k++) {
@@ -445,8 +455,13 @@ uint32_t explain_find(const char *word, struct explain_found ret_found[EXPLAIN_F
         offer_event_values(&s);
     }
 
-    drop_trivial(&s);
+    /* The options of other tools neither hide a word of ours, nor are they proposed for a typo. */
     *ret_near = s.near;
+    if (s.n == 0) {
+        offer_options(&s);
+    }
+
+    drop_trivial(&s);
     return s.n;
 }
 

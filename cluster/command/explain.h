@@ -11,6 +11,7 @@
 #include <stdint.h>
 
 #define EXPLAIN_FOUND_MAX 32
+#define EXPLAIN_OPTION    "option of other tools" /* a kind that only explain_find gives */
 
 struct explain_found {
     const char *kind; /* "event", "reason", "exit code", … */

@@ -159,7 +159,7 @@ static int refuse_command(const char *word, const char *argument_or_null)
 
     struct explain_found found[EXPLAIN_FOUND_MAX];
     struct nearest near;
-    if (explain_find(word, found, &near) > 0) {
+    if (explain_find(word, found, &near) > 0 && strcmp(found[0].kind, EXPLAIN_OPTION) != 0) {
         text_add(next, sizeof next, "rehome explain");
         (void)advice_add(next, sizeof next, word);
         text_add(next, sizeof next, NEXT_GAP);

@@ -3,6 +3,7 @@ rehome_library(terminal
         advice.c
         columns.c
         frame.c
+        option_hint.c
         options.c
         outcome.c
         output.c

@@ -1,6 +1,7 @@
 #include "cluster/terminal/options.h"
 
 #include "cluster/terminal/advice.h"
+#include "cluster/terminal/option_hint.h"
 #include "cluster/terminal/outcome.h"
 #include "cluster/terminal/processors.h"
 #include "cluster/terminal/text.h"
@@ -129,16 +130,21 @@ static const char *or_empty(const char *text)
 }
 
 [[noreturn]] static void usage_error(const struct option_set *all, const char *what,
-                                     const char *word, const char *nearest)
+                                     const char *word, const struct option_hint *hint_or_null)
 {
-    char next[64];
-    snprintf(next, sizeof next, "rehome %s --help", all->command);
+    char next[2 * SYNONYM_TEXT_LEN] = "", meant[2 * SYNONYM_TEXT_LEN] = "";
+    if (hint_or_null != NULL && hint_or_null->option[0] != '\0') {
+        text_add(meant, sizeof meant, "; did you mean %s", hint_or_null->option);
+    }
+    if (hint_or_null != NULL && hint_or_null->command[0] != '\0') {
+        text_add(next, sizeof next, "%s      ", hint_or_null->command);
+    }
+    text_add(next, sizeof next, "rehome %s --help", all->command);
 
     const char *before_word = word != NULL ? " '" : "";
     const char *after_word = word != NULL ? "'" : "";
-    const char *before_nearest = nearest != NULL ? "; did you mean " : "";
-    exit(outcome_error(OUTCOME_USAGE, next, "%s %s%s%s%s%s%s", all->command, what, before_word,
-                       or_empty(word), after_word, before_nearest, or_empty(nearest)));
+    exit(outcome_error(OUTCOME_USAGE, next, "%s %s%s%s%s%s", all->command, what, before_word,
+                       or_empty(word), after_word, meant));
 }
 
 /* Exit for an unknown option, or for a value given to a flag. `got` is getopt's optopt: a row's
@@ -151,24 +157,12 @@ static const char *or_empty(const char *text)
         snprintf(text, sizeof text, "--%s", all->rows[got - KEY_ROWS].name);
         usage_error(all, "takes no value with", text, NULL);
     }
-    if (got != 0) {
-        usage_error(all, "has no option", letter, NULL);
-    }
 
-    snprintf(text, sizeof text, "%.*s", (int)strcspn(word, "="), word);
-    struct nearest near = nearest_to(text + 2);
-    for (uint32_t i = 0; i < all->n; i++) {
-        nearest_offer(&near, all->rows[i].name);
-    }
-
-    const char *likely = nearest_likely(&near);
-    if (likely == NULL) {
-        usage_error(all, "has no option", text, NULL);
-    }
-
-    char option[2 * NEAREST_LEN];
-    snprintf(option, sizeof option, "--%s", likely);
-    usage_error(all, "has no option", text, option);
+    const char *typed = got != 0 ? letter : word;
+    snprintf(text, sizeof text, "%.*s", (int)strcspn(typed, "="), typed);
+    const struct option_hint hint =
+        option_hint_for(all->command, all->rows, all->n, text + strspn(text, "-"));
+    usage_error(all, "has no option", text, &hint);
 }
 
 static const struct option_row *row_of(const struct option_set *all, int key)

@@ -48,7 +48,8 @@ static const struct synonym synonyms[] = {
     {{"ps", "ls", "list", "info", "inspect", "health", "endpoint", "nodes"},
      "status", NULL, NULL, NULL},
     {{"top", "stats", "monitor"}, "watch", NULL, NULL, NULL},
-    {{"log", "tail"}, "logs @", "NAME", NULL, NULL},
+    {{"log"}, "logs @", "NAME", NULL, NULL},
+    {{"tail", "lines"}, "logs @ | tail", "NAME", NULL, NULL},
     {{"alarm"}, "faults", NULL, NULL, NULL},
     {{"call", "dial"}, "phone NUMBER dial NUMBER", NULL, NULL, NULL},
     {{"new", "init"}, "topology new @", "site.yaml", NULL, NULL},
@@ -66,6 +67,54 @@ static const struct synonym synonyms[] = {
     {{"serve", "ui", "web", "dashboard"}, "open", NULL, NULL, NULL},
     {{"lesson", "course", "classroom", "tutorial", "learn"}, "open --sim", NULL, NULL, NULL},
 };
+
+#define OPTION(option, what, ...) {{__VA_ARGS__}, option, "--" option " " what}
+static const struct synonym_option options[] = {
+    /* Output. */
+    OPTION("json", "prints one JSON object", "o", "output", "format", "write_out", "yaml"),
+    OPTION("output", "names the file to write", "out", "file", "save", "report"),
+    OPTION("report", "names the folder for the results",
+           "o", "out", "output", "dir", "store", "results"),
+    OPTION("junit", "writes a file for a CI server", "xml", "junit_xml", "junitxml"),
+    OPTION("quiet", "leaves out the progress", "silent", "s", "no_progress"),
+    OPTION("all-checks", "lists every check", "verbose", "v"),
+    OPTION("print", "prints the file, and plays nothing", "dry_run", "plan"),
+    OPTION("tail", "shows only the newest", "n", "lines", "last", "limit"),
+    OPTION("last", "shows only the newest events", "n", "lines", "tail", "limit"),
+    OPTION("follow", "goes on printing", "f", "watch", "stream"),
+
+    /* Time. */
+    OPTION("duration", "is the length of a run", "time_limit", "time", "timeout", "length", "for"),
+    OPTION("stop-after", "ends a range of seeds in time",
+           "time_limit", "time", "timeout", "duration", "max_time", "deadline"),
+    OPTION("for", "is the length of a fault", "duration", "time", "timeout", "time_limit", "t"),
+    OPTION("timeout", "limits a wait", "time_limit", "duration", "deadline", "for", "t"),
+    OPTION("no-wait", "returns at once", "d", "detach", "async", "background"),
+
+    /* Faults and runs. */
+    OPTION("faults", "chooses the kinds of fault", "nemesis", "nemeses", "failures", "kinds"),
+    OPTION("trigger", "chooses the fault of a scenario", "nemesis", "fault", "how"),
+    OPTION("how", "chooses the way to fail", "signal", "s", "mode", "nemesis", "fault"),
+    OPTION("rate", "sets how often", "interval", "nemesis_interval", "frequency"),
+    OPTION("latency", "delays a link", "delay", "rtt"),
+    OPTION("seeds", "chooses the runs, or a part of them",
+           "shard", "split", "test_count", "count", "runs", "trials", "iterations", "repeat"),
+    OPTION("from", "takes the results of other folders",
+           "merge", "combine", "join", "resume", "continue"),
+    OPTION("jobs", "sets how many at a time",
+           "parallel", "workers", "threads", "concurrency", "cores", "cpus"),
+
+    /* The cluster. */
+    OPTION("topology", "names the file of a site",
+           "f", "c", "file", "config", "nodes", "nodes_file", "site"),
+    OPTION("backend", "chooses where the processes run", "driver", "provider", "runtime"),
+    OPTION("cluster", "chooses a cluster", "name", "context", "project", "project_name"),
+    OPTION("node", "chooses a node", "endpoint", "endpoints", "host", "server", "member"),
+    OPTION("read", "chooses the kind of read", "consistency", "serializable"),
+    OPTION("destroy", "also removes the state", "v", "volumes", "purge", "rm", "clean"),
+    OPTION("yes", "asks no question", "y", "force"),
+    OPTION("listen", "sets the address of the page", "port", "bind", "address", "p"),
+};
 /* clang-format on */
 
 const struct synonym *synonym_nth(size_t nth)
@@ -82,14 +131,37 @@ static bool is_word(const char *known, const char *typed)
     return *known == '\0' && *typed == '\0';
 }
 
+static bool has_word(const char *const *words, const char *typed)
+{
+    while (*words != NULL && !is_word(*words, typed)) {
+        words++;
+    }
+    return *words != NULL;
+}
+
+const struct synonym_option *synonym_option_nth(size_t nth)
+{
+    return nth < sizeof options / sizeof options[0] ? &options[nth] : NULL;
+}
+
+const struct synonym_option *synonym_option_of(const char *word,
+                                               const struct synonym_option *after_or_null)
+{
+    size_t nth = after_or_null != NULL ? (size_t)(after_or_null - options) + 1 : 0;
+    for (const struct synonym_option *s; (s = synonym_option_nth(nth)) != NULL; nth++) {
+        if (has_word(s->words, word)) {
+            return s;
+        }
+    }
+    return NULL;
+}
+
 const struct synonym *synonym_of(const char *word, const struct synonym *after_or_null)
 {
     size_t nth = after_or_null != NULL ? (size_t)(after_or_null - synonyms) + 1 : 0;
     for (const struct synonym *s; (s = synonym_nth(nth)) != NULL; nth++) {
-        for (const char *const *known = s->words; *known != NULL; known++) {
-            if (is_word(*known, word)) {
-                return s;
-            }
+        if (has_word(s->words, word)) {
+            return s;
         }
     }
     return NULL;

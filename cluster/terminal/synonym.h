@@ -1,6 +1,6 @@
 /* synonym: the words of other tools, and of rehome's other parts, for one act. `rehome explain`
- * knows them, and they give the hint for a wrong command, fault or step. None is accepted as an
- * alias. */
+ * knows them, and they give the hint for a wrong command, option, fault or step. None is accepted
+ * as an alias. */
 #ifndef CLUSTER_TERMINAL_SYNONYM_H
 #define CLUSTER_TERMINAL_SYNONYM_H
 
@@ -30,5 +30,17 @@ void synonym_add_command(const struct synonym *s, const char *typed_or_null, cha
                          size_t size);
 /* All forms of the act, as a sentence. */
 void synonym_describe(const struct synonym *s, char ret[SYNONYM_TEXT_LEN]);
+
+/* The words that other tools have for an option. */
+struct synonym_option {
+    const char *words[SYNONYM_WORDS_MAX + 1]; /* without their dashes; ends with NULL */
+    const char *option;                       /* ours, likewise */
+    const char *text;                         /* for `rehome explain` */
+};
+
+/* As synonym_nth and synonym_of. */
+const struct synonym_option *synonym_option_nth(size_t nth);
+const struct synonym_option *synonym_option_of(const char *word,
+                                               const struct synonym_option *after_or_null);
 
 #endif

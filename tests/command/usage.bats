@@ -358,6 +358,33 @@ END
     [ "$wrong" = 0 ]
 }
 
+@test "an option of another tool gets a hint, which explain knows too, and is no alias" {
+    while IFS='|' read -r typed meant; do
+        # shellcheck disable=SC2086
+        run -64 "$REHOME" $typed
+        [[ "$output" == *"$meant"* ]] || { echo "$typed: $output" && false; }
+    done <<'END'
+status -o json|did you mean --json
+chaos --nemesis kill|did you mean --faults
+chaos --time-limit=60|did you mean --duration
+sim --time-limit 60|did you mean --stop-after
+chaos --merge a|did you mean --from
+chaos --shard 1/4|did you mean --seeds
+chaos --netns|did you mean --backend netns
+chaos --pause|did you mean --faults hang
+kill sub1 --pause|did you mean --how hang
+chaos --fail|did you mean --faults
+logs sub1 --tail 5|rehome logs NAME | tail
+events --tail 5|did you mean --last
+up --nemesis|rehome chaos
+END
+
+    run -64 "$REHOME" scenario run 1 --merge
+    [[ "$output" != *"did you mean"* ]]
+    run -0 "$REHOME" explain time-limit
+    [[ "$output" == *"--duration is"*"--stop-after ends"* ]]
+}
+
 @test "a hint names only commands, options, faults and steps that exist, and explain gives the same" {
     local text words known
     known=$("$REHOME" explain)
