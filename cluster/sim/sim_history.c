@@ -131,17 +131,29 @@ void sim_history_row(struct sim_history *r, const struct history_row *row)
     mix_text(r, row->hash, sizeof row->hash);
 }
 
+static void drop_events(struct sim_history *r, size_t n)
+{
+    if (n > 0) {
+        r->events_n -= n;
+        r->events_forgotten += n;
+        memmove(r->events, r->events + n, r->events_n * sizeof r->events[0]);
+    }
+}
+
+void sim_history_drop(struct sim_history *r, size_t n)
+{
+    drop_events(r, n);
+    r->events_cap = r->events_n + FIRST_CAP;
+    r->events = memory_more(r->events, r->events_cap, sizeof r->events[0]);
+}
+
 void sim_history_forget(struct sim_history *r, int64_t before_us)
 {
     size_t old = 0;
     while (old < r->events_n && r->events[old].at.us < before_us) {
         old++;
     }
-    if (old > 0) {
-        r->events_n -= old;
-        r->events_forgotten += old;
-        memmove(r->events, r->events + old, r->events_n * sizeof r->events[0]);
-    }
+    drop_events(r, old);
 
     size_t kept = 0;
     for (size_t i = 0; i < r->legs_n; i++) {

@@ -28,6 +28,8 @@ void sim_history_event(struct sim_history *r, const struct event *event);
 /* `number` is the device's phone number; the leg's times are true times. */
 void sim_history_leg(struct sim_history *r, const struct leg_entry *leg, const char *number);
 void sim_history_row(struct sim_history *r, const struct history_row *row);
+/* Drop the oldest `n` events, and give their memory back. */
+void sim_history_drop(struct sim_history *r, size_t n);
 /* Drop the events before a true time, and the legs that ended before it. */
 void sim_history_forget(struct sim_history *r, int64_t before_us);
 

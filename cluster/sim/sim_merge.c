@@ -74,6 +74,20 @@ static void sort_events(struct event *events, size_t n)
     }
 }
 
+size_t sim_merge_past(struct sim_history *r, size_t most)
+{
+    if (r->events_n == 0) {
+        return 0;
+    }
+
+    size_t n = min(most, r->events_n - 1);
+    while (n > 0 && r->events[n - 1].at.us == r->events[n].at.us) {
+        n--;
+    }
+    sort_events(r->events, n);
+    return n;
+}
+
 void sim_merge_history(struct sim_shared *shared, struct sim_proc *const *procs,
                        struct history *ret_history, struct history_row **ret_rows)
 {

@@ -5,6 +5,8 @@
 
 #include "cluster/sim/sim_proc.h"
 
+/* Implements sim_world_past. */
+size_t sim_merge_past(struct sim_history *r, size_t most);
 /* Implements sim_world_history. `procs` is indexed by process id. */
 void sim_merge_history(struct sim_shared *shared, struct sim_proc *const *procs,
                        struct history *ret_history, struct history_row **ret_rows);

@@ -259,10 +259,15 @@ static const char *find_wrong(const struct phone *p, const struct history *h, in
     return rank > 0 && t->policies.fallback != FALLBACK_MANUAL ? "is idle, but not at home" : NULL;
 }
 
+bool sim_phones_are_simulated(const struct sim_phones *all)
+{
+    return all->n > 0 && all->all[0].ua != NULL;
+}
+
 bool sim_phones_judge(const struct sim_phones *all, const struct history *h,
                       struct check_result *ret)
 {
-    if (all->n == 0 || all->all[0].ua == NULL) {
+    if (!sim_phones_are_simulated(all)) {
         return false;
     }
 

@@ -23,6 +23,8 @@ void sim_phones_free(struct sim_phones **phones);
 void sim_phones_start(struct sim_phones *p);
 /* Set the call rates of the site, in thousandths of a call a second. */
 void sim_phones_traffic(struct sim_phones *p, uint32_t agents_mps, uint32_t phones_mps);
+/* Whether the site has such phones, and they were switched on. */
+bool sim_phones_are_simulated(const struct sim_phones *p);
 struct sim_ua_counts sim_phones_counted(const struct sim_phones *p);
 
 /* The judges of a run may not blame the cluster for a SIP phone, since they cannot tell whether it

@@ -426,6 +426,16 @@ void sim_world_history(struct sim_world *w, struct history *ret, struct history_
     sim_merge_history(&w->shared, w->procs, ret, ret_rows);
 }
 
+size_t sim_world_past(struct sim_world *w, size_t most)
+{
+    return sim_merge_past(&w->shared.history, most);
+}
+
+void sim_world_drop_events(struct sim_world *w, size_t n)
+{
+    sim_history_drop(&w->shared.history, n);
+}
+
 void sim_world_forget(struct sim_world *w, int64_t before_us)
 {
     sim_history_forget(&w->shared.history, before_us);

@@ -97,6 +97,11 @@ uint64_t sim_world_fired(const struct sim_world *w, enum fault_kind kind);
  * `*ret_rows`. Each call adds the rows to the digest. */
 void sim_world_history(struct sim_world *w, struct history *ret_history,
                        struct history_row **ret_rows);
+/* How many of the recording's first events, `most` at most, can leave it: those of instants that
+ * are over. They are put into the order of a history. */
+size_t sim_world_past(struct sim_world *w, size_t most);
+/* Drop the recording's first events. The legs and the call records stay. */
+void sim_world_drop_events(struct sim_world *w, size_t n);
 /* Drop the history before a true time, so that a long run needs no more memory than a short one.
  * Both loggers must hold the records of that time. */
 void sim_world_forget(struct sim_world *w, int64_t before_us);

@@ -29,6 +29,7 @@ rehome_library(runner
         scenario_restart.c
         scenario_run.c
         scenario_sim.c
+        scenario_spill.c
         scenario_step.c
         scenario_tamper.c
         scenario_timed.c

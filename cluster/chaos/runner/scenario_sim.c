@@ -4,6 +4,7 @@
 #include "cluster/chaos/runner/scenario_epilogue.h"
 #include "cluster/chaos/runner/scenario_phases.h"
 #include "cluster/chaos/runner/scenario_record.h"
+#include "cluster/chaos/runner/scenario_spill.h"
 #include "cluster/chaos/scenario/scenario_limits.h"
 #include "cluster/chaos/scenario/scenario_logs.h"
 #include "cluster/chaos/scenario/scenario_setup.h"
@@ -12,6 +13,7 @@
 #include "cluster/judge/judgement/judged.h"
 #include "cluster/judge/judgement/step_checks.h"
 #include "cluster/judge/text/json_text.h"
+#include "cluster/lab/host/process/build_id.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/sim/sim_disk.h"
 #include "cluster/sim/sim_life.h"
@@ -52,6 +54,7 @@ struct scenario_sim {
     struct operator_ask *asks;
     uint32_t asks_n;
     size_t events_read;
+    struct scenario_spill spill;
     /* The steps may run the world up to this time; the first action follows it. A step that asks
      * for more is interrupted. Until it has returned, only its own clock goes on. */
     int64_t steps_until_us;
@@ -86,6 +89,7 @@ static void pass_ms(void *context, uint32_t ms)
     if (may_run(s, until_us)) {
         sim_world_run(s->world, until_us);
     }
+    scenario_spill_step(&s->spill, &s->phases.state, s->events_read);
 }
 
 /* -- Operator queries. -- */
@@ -149,6 +153,7 @@ static void pass_until(void *context, int64_t at_us)
     /* A long wait goes in slices, so that Ctrl-C ends it. */
     while (sim_world_now(s->world) + SLICE_US < min(at_us, s->steps_until_us)) {
         sim_world_run(s->world, sim_world_now(s->world) + SLICE_US);
+        scenario_spill_step(&s->spill, &s->phases.state, s->events_read);
         if (tick_interrupted()) {
             return;
         }
@@ -157,6 +162,7 @@ static void pass_until(void *context, int64_t at_us)
     if (may_run(s, at_us)) {
         sim_world_reach(s->world, at_us);
     }
+    scenario_spill_step(&s->spill, &s->phases.state, s->events_read);
 }
 
 static void pass_step(void *context, int64_t until_us)
@@ -172,7 +178,8 @@ static void pass_step(void *context, int64_t until_us)
 static bool interrupted(void *context)
 {
     const struct scenario_sim *s = context;
-    return s->overtime_us > 0 || tick_interrupted() || audit_is_broken(s->halts_by);
+    return s->overtime_us > 0 || tick_interrupted() || audit_is_broken(s->halts_by) ||
+           s->spill.code != OUTCOME_DONE;
 }
 
 static void survey(void *context, struct cluster_status *ret)
@@ -357,22 +364,32 @@ static void add_audit(const struct scenario_sim *s, json_t *steps, struct sim_ou
                                   r.observed, "judged", (json_int_t)r.cases.judged));
 }
 
-/* Complete the results, the verdict, and the steps for the run file. */
-static void conclude(const struct scenario_sim *s, const struct history *h, json_t *steps,
-                     struct sim_outcome *ret)
+struct judging {
+    struct scenario_sim *sim;
+    json_t *steps; /* for the run file */
+    struct sim_outcome *outcome;
+    json_t *verdict; /* of the run file; NULL: that is not judged yet */
+};
+
+/* Only simulated SIP phones need `h`: the whole run, or its last piece. */
+static void add_all_simulated(void *judging, const struct history *h)
 {
+    const struct judging *j = judging;
+    const struct scenario_sim *s = j->sim;
     struct check_result phones = {.id = ""};
-    json_object_set_new(steps, "simulated", json_array());
+    json_object_set_new(j->steps, "simulated", json_array());
 
     if (!s->phases.unready && sim_phones_judge(sim_world_phones(s->world), h, &phones)) {
-        add_simulated(&phones, steps, ret);
+        add_simulated(&phones, j->steps, j->outcome);
     }
     if (scope_of(s) != AUDIT_NONE) {
-        add_audit(s, steps, ret);
+        add_audit(s, j->steps, j->outcome);
     }
-    ret->verdict = step_checks_add(h, steps, ret->results, &ret->results_n);
+}
 
-    /* `rehome sim` names a result by its id and its observation, and all steps have one id. */
+/* `rehome sim` names a result by its id and its observation, and all steps have one id. */
+static void name_steps(struct sim_outcome *ret)
+{
     for (struct check_result *r = ret->results; r < ret->results + ret->results_n; r++) {
         if (strcmp(r->id, CHECK_STEP) == 0) {
             const struct check_result step = *r;
@@ -381,31 +398,38 @@ static void conclude(const struct scenario_sim *s, const struct history *h, json
     }
 }
 
-static int keep(struct scenario_sim *s, const struct history *h, json_t *steps,
-                json_t **ret_verdict)
+/* Complete the steps for the run file, and describe the run. */
+static struct runfile_scenario describe(const struct scenario_sim *s, json_t *steps)
 {
     const struct scenario_sim_options *o = s->options;
     scenario_record_request(&s->phases, "sim", o->topology == NULL && o->profile == NULL, steps);
-    const struct runfile_scenario rehearsal = {.scenario = o->scenario->name,
-                                               .title = o->scenario->title,
-                                               .promises = o->scenario->promises,
-                                               .promises_n = o->scenario->promises_count,
-                                               .seed = o->seed,
-                                               .steps = steps,
-                                               .delivered_us = s->phases.delivered_us};
-    TRY(sim_run_keep(o->folder, h, &rehearsal));
-    TRY(scenario_record_keep(&s->phases, steps, o->folder));
+    return (struct runfile_scenario){.scenario = o->scenario->name,
+                                     .title = o->scenario->title,
+                                     .promises = o->scenario->promises,
+                                     .promises_n = o->scenario->promises_count,
+                                     .build = build_id_text(),
+                                     .seed = o->seed,
+                                     .steps = steps,
+                                     .delivered_us = s->phases.delivered_us};
+}
 
-    json_t *verdict = NULL;
-    TRY(judge_again(o->folder, NULL, &verdict));
-    json_object_set_new(verdict, "trigger", json_string(o->trigger->name));
-    json_object_set_new(verdict, "backend", json_string("sim"));
-    json_object_set_new(verdict, "duration_ms", json_integer(sim_world_now(s->world) / 1000));
+static int keep(struct judging *j, const struct history *h, json_t **ret_verdict)
+{
+    const struct scenario_sim *s = j->sim;
+    const struct scenario_sim_options *o = s->options;
+    if (j->verdict == NULL) {
+        const struct runfile_scenario rehearsal = describe(s, j->steps);
+        TRY(sim_run_begin(o->folder, h->topology));
+        TRY(sim_run_end(o->folder, h, &rehearsal));
+        TRY(judge_again(o->folder, NULL, &j->verdict));
+    }
+    TRY(scenario_record_keep(&s->phases, j->steps, o->folder));
 
+    json_object_set_new(j->verdict, "trigger", json_string(o->trigger->name));
+    json_object_set_new(j->verdict, "backend", json_string("sim"));
+    json_object_set_new(j->verdict, "duration_ms", json_integer(sim_world_now(s->world) / 1000));
     if (ret_verdict != NULL) {
-        *ret_verdict = verdict;
-    } else {
-        json_decref(verdict);
+        *ret_verdict = json_incref(j->verdict);
     }
     return OUTCOME_DONE;
 }
@@ -436,6 +460,72 @@ static bool has_failed(const struct sim_outcome *outcome)
     return false;
 }
 
+static void conclude(struct judging *j, const struct history *h)
+{
+    struct sim_outcome *ret = j->outcome;
+    add_all_simulated(j, h);
+    ret->verdict = step_checks_add(h, j->steps, ret->results, &ret->results_n);
+}
+
+static void plan_epilogue(struct scenario_sim *s, const struct sim_outcome *outcome)
+{
+    if (s->may_run_on && outcome->verdict == VERDICT_INCONCLUSIVE) {
+        s->epilogue = scenario_epilogue_plan(&s->phases, outcome->results, outcome->results_n);
+    }
+}
+
+static void judge_whole(struct judging *j, struct history *h)
+{
+    const struct scenario_sim_options *o = j->sim->options;
+    struct sim_outcome *ret = j->outcome;
+    history_prepare(h);
+
+    ret->results_n = check_run(h, o->scenario->promises, o->scenario->promises_count, ret->results,
+                               &ret->verdict);
+    if (o->figures != NULL) {
+        judged_figures(h, j->steps, o->figures);
+    }
+    if (o->scenario->partition != NULL) {
+        ret->tradeoffs[h->topology->policies.partition] =
+            tradeoff_of(h->topology, h->events, h->events_n, h->rehearsed_us);
+    }
+
+    const size_t judges_n = ret->results_n;
+    conclude(j, h);
+    if (history_fault(h) != NULL) {
+        plan_epilogue(j->sim, ret);
+    }
+
+    /* The bounds have no say in the epilogue, in which an event that is still due may come. */
+    if (!j->sim->epilogue.is_due && json_object_get(j->steps, "at_most") != NULL) {
+        ret->results_n = judges_n;
+        judged_bounds(h, j->steps, ret->results, &ret->results_n);
+        conclude(j, h);
+    }
+}
+
+/* The run file has all events but those of `rest`. */
+static int judge_in_pieces(struct judging *j, const struct history *rest)
+{
+    const struct scenario_sim *s = j->sim;
+    const struct topology *t = rest->topology;
+    const char *folder = s->spill.folder;
+    const struct runfile_scenario rehearsal = describe(s, j->steps);
+    TRY(scenario_spill_outcome(&s->spill));
+    TRY(sim_run_end(folder, rest, &rehearsal));
+    sim_world_drop_events(s->world, rest->events_n);
+
+    if (sim_phones_are_simulated(sim_world_phones(s->world))) {
+        TRY(sim_run_look_at_end(folder, t, add_all_simulated, j));
+    } else {
+        add_all_simulated(j, NULL);
+    }
+    TRY(sim_run_describe(folder, t, &rehearsal));
+    TRY(scenario_spill_judge(&s->spill, s->options->scenario, j->outcome, &j->verdict));
+    plan_epilogue(j->sim, j->outcome);
+    return OUTCOME_DONE;
+}
+
 int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t **ret_verdict)
 {
     struct history h;
@@ -444,41 +534,24 @@ int scenario_sim_judge(struct scenario_sim *s, struct sim_outcome *ret, json_t *
     sim_world_finish(s->world);
     sim_world_history(s->world, &h, &rows);
     h.delivered_us = s->phases.delivered_us;
-    history_prepare(&h);
-
-    ret->results_n = check_run(&h, s->options->scenario->promises,
-                               s->options->scenario->promises_count, ret->results, &ret->verdict);
+    count(s->world, &h, ret);
 
     json_t *steps = scenario_record_json(&s->phases, s->options->at_most);
-    if (s->options->figures != NULL) {
-        judged_figures(&h, steps, s->options->figures);
-    }
-
-    count(s->world, &h, ret);
-    if (s->options->scenario->partition != NULL) {
-        ret->tradeoffs[h.topology->policies.partition] =
-            tradeoff_of(h.topology, h.events, h.events_n, h.rehearsed_us);
-    }
-    const size_t judges_n = ret->results_n;
-    conclude(s, &h, steps, ret);
-
-    if (s->may_run_on && ret->verdict == VERDICT_INCONCLUSIVE && history_fault(&h) != NULL) {
-        s->epilogue = scenario_epilogue_plan(&s->phases, ret->results, ret->results_n);
-    }
-
-    /* The bounds have no say in the epilogue, in which an event that is still due may come. */
-    if (!s->epilogue.is_due && json_object_get(steps, "at_most") != NULL) {
-        ret->results_n = judges_n;
-        judged_bounds(&h, steps, ret->results, &ret->results_n);
-        conclude(s, &h, steps, ret);
-    }
-
+    struct judging judging = {.sim = s, .steps = steps, .outcome = ret};
     int code = OUTCOME_DONE;
-    if (!s->epilogue.is_due && s->options->folder != NULL &&
+    if (s->spill.has_begun) {
+        code = judge_in_pieces(&judging, &h);
+    } else {
+        judge_whole(&judging, &h);
+    }
+    name_steps(ret);
+
+    if (code == OUTCOME_DONE && !s->epilogue.is_due && s->options->folder != NULL &&
         (!s->options->failed_only || has_failed(ret))) {
-        code = keep(s, &h, steps, ret_verdict);
+        code = keep(&judging, &h, ret_verdict);
     }
 
+    json_decref(judging.verdict);
     json_decref(steps);
     history_free(&h);
     free(rows);
@@ -611,9 +684,11 @@ int scenario_sim_warn(const struct scenario_sim_options *options)
     return code;
 }
 
-int scenario_sim_open(const struct scenario_sim_options *options, struct scenario_sim **ret)
+static int play(const struct scenario_sim_options *options, struct scenario_spill spill,
+                struct scenario_sim **ret)
 {
     struct scenario_sim *s = memory_new(1, sizeof *s);
+    s->spill = spill;
     s->options = options;
     *ret = s;
     TRY(load(s));
@@ -639,6 +714,11 @@ int scenario_sim_open(const struct scenario_sim_options *options, struct scenari
 
     TRY(play_steps(s));
     return play_actions(s);
+}
+
+int scenario_sim_open(const struct scenario_sim_options *options, struct scenario_sim **ret)
+{
+    return play(options, (struct scenario_spill){.folder = NULL}, ret);
 }
 
 struct sim_world *scenario_sim_world(struct scenario_sim *s)
@@ -675,7 +755,7 @@ static int run_on(const struct scenario_sim_options *options, struct scenario_ep
     struct scenario_sim *s = NULL;
     again.quiet = true;
 
-    int code = scenario_sim_open(&again, &s);
+    int code = play(&again, scenario_spill_for(options), &s);
     if (code == OUTCOME_DONE) {
         s->phases.quiet = options->quiet;
         code = scenario_epilogue_play(&s->phases, epilogue);
@@ -694,7 +774,7 @@ int scenario_sim_run(const struct scenario_sim_options *options, struct sim_outc
     struct scenario_sim *s = NULL;
     memset(ret_outcome, 0, sizeof *ret_outcome);
 
-    int code = scenario_sim_open(options, &s);
+    int code = play(options, scenario_spill_for(options), &s);
     if (code == OUTCOME_DONE) {
         s->may_run_on = options->figures == NULL; /* an experiment measures the run as written */
         code = scenario_sim_judge(s, ret_outcome, ret_verdict);

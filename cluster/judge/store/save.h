@@ -12,8 +12,8 @@ struct save_run {
     int64_t wall_us; /* the wall clock at 0 of the history's clock */
 };
 
-/* Write events, legs and rows into RUN_DIR/run.db, which must not exist yet. ERR_IO: the file
- * cannot be written, and is left incomplete. */
+/* Write events, legs and rows into RUN_DIR/run.db, which has at most earlier events. ERR_IO: the
+ * file cannot be written, and is left incomplete. */
 MUST_CHECK enum err save_history(const char *run_dir, const struct history *history,
                                  const struct save_run *run);
 

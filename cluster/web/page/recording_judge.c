@@ -20,8 +20,8 @@ static enum err path_in(const char *dir, const char *name, char ret_path[PATH_LE
     return ERR_OK;
 }
 
-static enum err write_out(const struct judged *j, const char *run_dir, const char *report_or_null,
-                          json_t **ret_json)
+enum err recording_judge_write(const struct judged *j, const char *run_dir,
+                               const char *report_or_null, json_t **ret_json)
 {
     char default_report[PATH_LEN], verdict[PATH_LEN];
     const char *report = report_or_null != NULL ? report_or_null : default_report;
@@ -54,7 +54,7 @@ enum err recording_judge(const char *run_dir, const struct topology *topology, j
 
     enum err err = recording_open(run_dir, topology, older, j);
     if (err == ERR_OK) {
-        err = write_out(j, run_dir, report, ret_json);
+        err = recording_judge_write(j, run_dir, report, ret_json);
         if (err == ERR_OK) {
             *ret_verdict = j->verdict;
         }

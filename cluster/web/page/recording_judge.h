@@ -13,6 +13,9 @@
 MUST_CHECK enum err recording_judge(const char *run_dir, const struct topology *topology,
                                     judged_older *older, const char *report,
                                     enum verdict *ret_verdict, json_t **ret_json);
+/* The second half of that, for a run that is judged already. */
+MUST_CHECK enum err recording_judge_write(const struct judged *j, const char *run_dir,
+                                          const char *report_or_null, json_t **ret_json);
 /* The verdict in a run's folder, as a new reference. NULL if judging again could give another: it
  * is of another release, or the run or this program has changed since. */
 json_t *recording_judge_kept(const char *run_dir);
