@@ -45,6 +45,8 @@ rehome_library(command
         recovery_wait.c
         registry_read.c
         run_replay.c
+        seed_range.c
+        sim_range.c
         status_json.c
         sweep_report.c
         topology_import.c

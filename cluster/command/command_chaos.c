@@ -1,6 +1,7 @@
 /* The subcommand `chaos`: draws random faults from a seed and plays them, once or as a campaign. */
 #include "cluster/chaos/random/campaign_sum.h"
 #include "cluster/chaos/random/chaos_hard.h"
+#include "cluster/chaos/runner/parts.h"
 #include "cluster/chaos/runner/scenario_run.h"
 #include "cluster/chaos/runner/scenario_virtual.h"
 #include "cluster/chaos/scenario/scenario_file.h"
@@ -17,6 +18,7 @@
 #include "cluster/lab/host/workdir/context.h"
 #include "cluster/lab/lifecycle/cluster_run.h"
 #include "cluster/lab/operator/membership.h"
+#include "cluster/site/topology_text.h"
 #include "cluster/terminal/tick.h"
 #include "node/base/checksum.h"
 
@@ -54,6 +56,7 @@ static void check_words(const struct options *o)
 {
     refuse_if(words.seed != NULL && words.seeds != NULL, "--seed or --seeds, not both");
     refuse_if(words.stop_after != NULL && words.seeds == NULL, "--stop-after is for --seeds");
+    refuse_if(o->from[0] != NULL && words.seeds == NULL, "--from is for --seeds");
     refuse_if(words.print && (words.seeds != NULL || o->json),
               "--print prints one scenario, as YAML");
     refuse_if(run.here && (words.backend != NULL || run.topology != NULL || run.profile != NULL),
@@ -104,9 +107,8 @@ const struct options_spec command_chaos_spec = {
              {"print", 0, NULL, "print the scenario file, and play nothing", &words.print, NULL},
              {"seeds", 0, "A..B", "a campaign: a run for each; the same command resumes it", NULL,
               &words.seeds},
-             {"stop-after", 0, "TIME",
-              "start no new seed after this time; exit 75 if some are left", NULL,
-              &words.stop_after},
+             {"stop-after", 0, "TIME", VERDICT_OUTPUT_STOP_AFTER, NULL, &words.stop_after},
+             OPTIONS_FROM,
              {"report", 0, "DIR", "put report and scenario there, too; keep a campaign there", NULL,
               &words.report},
              {"all-checks", 0, NULL, JUDGE_PRINT_ALL_CHECKS, &form.all_checks, NULL},
@@ -331,7 +333,7 @@ static void write_command(char ret[ADVICE_MAX])
     for (const struct option_row *row = command_chaos_spec.rows; row->name != NULL; row++) {
         char option[NAME_LEN];
         snprintf(option, sizeof option, "--%s", row->name);
-        bool given = row->text != NULL ? *row->text != NULL : *row->flag;
+        const bool given = row->text != NULL ? *row->text != NULL : row->flag != NULL && *row->flag;
         if (!given ||
             strstr("--seeds --stop-after --report --junit --print --all-checks", option) != NULL) {
             continue;
@@ -440,16 +442,45 @@ static void advise_repeat(const struct options *o, const char *command, const js
     }
 }
 
+static json_t *programs_json(const char *const *commands)
+{
+    json_t *list = commands[0] != NULL ? json_array() : json_null();
+    for (; *commands != NULL; commands++) {
+        json_array_append_new(list, json_text_of(*commands));
+    }
+    return list;
+}
+
+/* What decides the runs of a campaign, on whichever machine. */
+static json_t *options_json(void)
+{
+    char *topology = topology_text_of(draw.topology);
+    json_t *options = json_pack(
+        "{s:s, s:b, s:b, s:b, s:o, s:i, s:o, s:b, s:s, s:O?, s:o, s:o, s:o}", "--backend",
+        backend != NULL ? backend->word : SCENARIO_VIRTUAL_BACKEND, "--here", (int)run.here,
+        "--hard", (int)words.hard, "--lose-quorum", (int)draw.lose_quorum, "--duration",
+        json_sprintf("%.10gs", (double)draw.duration_us / 1e6), "the number of faults",
+        (int)draw.faults, "the list of faults", parts_kinds(draw.kinds), "--faults",
+        (int)!draw.any_kind, "--profile", site.topology.timers.profile, "--at-most", run.at_most,
+        "--with", programs_json(run.companions.with), "--judge",
+        programs_json(run.companions.judge), "the hash of the topology", parts_hash(topology));
+    free(topology);
+    return options;
+}
+
 static int play_range(const struct options *o, const char *command)
 {
     char folder[WORKDIR_PATH_MAX + NAME_LEN], what[ADVICE_MAX + 2 * NAME_LEN], build[NAME_LEN];
-    const uint64_t origin = checksum_number(build_id_sum(), run.here ? site.wall_us : 0);
+    const uint64_t programs = build_id_sum();
+    const uint64_t origin = run.here ? checksum_number(programs, site.wall_us) : programs;
     snprintf(build, sizeof build, "%016" PRIx64, origin);
 
     struct campaign c = {.workdir = &workdir,
                          .folder = words.report != NULL ? words.report : folder,
                          .what = what,
                          .build = build,
+                         .options = options_json(),
+                         .from = o->from,
                          .quiet = o->quiet,
                          .play = play};
     c.n = verdict_output_seeds(words.seeds, "rehome chaos --seeds 1..20", &c.first);
@@ -477,6 +508,7 @@ static int play_range(const struct options *o, const char *command)
         }
     }
     json_decref(verdicts);
+    json_decref(c.options);
     return code;
 }
 

@@ -301,7 +301,7 @@ int raft_quest(const struct raft_quest_ask *ask)
 
     tick_catch_interrupts();
     if (!search(&r)) {
-        return raft_search_cut_short();
+        return seed_range_cut_short();
     }
     if (r.search.finds.n == 0) {
         return tell_nothing(&r);

@@ -1,7 +1,6 @@
 #include "cluster/command/raft_search.h"
 
 #include "cluster/chaos/random/scenario_shrink.h"
-#include "cluster/chaos/runner/pool.h"
 #include "cluster/chaos/runner/scenario_sim.h"
 #include "cluster/chaos/search/search.h"
 #include "cluster/chaos/search/trial_shrink.h"
@@ -30,12 +29,74 @@ static const char *line_of(const struct raft_search_ask *ask, const char *option
     return ret;
 }
 
-int raft_search_cut_short(void)
+/* -- A range of seeds. -- */
+
+struct playing {
+    const struct raft_search_ask *ask;
+    struct seed_log *log;
+};
+
+enum total {
+    DIGEST,
+    EVENTS,
+    ELECTIONS,
+    SNAPSHOTS,
+    TRUNCATIONS,
+    CHANGES,
+    VIRTUAL_US,
+    MEMORY_KIB,
+    TOTALS
+};
+
+static void store_trial(const struct search *s, uint64_t seed, const struct search_trial *t)
 {
-    return tick_interrupted() ? OUTCOME_INTERRUPTED : pool_error();
+    const struct playing *p = s->context;
+    const struct trial_counts *c = &t->counts;
+    const uint64_t totals[TOTALS] = {[DIGEST] = c->digest,
+                                     [EVENTS] = c->events,
+                                     [ELECTIONS] = c->elections,
+                                     [SNAPSHOTS] = c->snapshots,
+                                     [TRUNCATIONS] = c->truncations,
+                                     [CHANGES] = c->changes,
+                                     [VIRTUAL_US] = (uint64_t)c->virtual_us,
+                                     [MEMORY_KIB] = t->memory_kib};
+    const char *observed = t->failure.check[0] != '\0' ? t->failure.observed : "";
+
+    seed_log_add(p->log, seed,
+                 json_pack("{s:s, s:o, s:o, s:o}", "check", t->failure.check, "observed",
+                           json_text_of(observed), "totals", seed_log_list(totals, TOTALS), "fired",
+                           seed_log_list(c->fired, FAULT_COUNT)));
 }
 
-/* -- A range of seeds. -- */
+static bool take_trial(void *search, uint64_t seed, json_t *stored)
+{
+    struct search *s = search;
+    struct search_trial t = {0};
+    uint64_t totals[TOTALS];
+    if (!json_is_string(json_object_get(stored, "check")) ||
+        !seed_log_numbers(json_object_get(stored, "totals"), TOTALS, totals) ||
+        !seed_log_numbers(json_object_get(stored, "fired"), FAULT_COUNT, t.counts.fired)) {
+        return false;
+    }
+
+    t.counts.digest = totals[DIGEST];
+    t.counts.events = totals[EVENTS];
+    t.counts.elections = totals[ELECTIONS];
+    t.counts.snapshots = totals[SNAPSHOTS];
+    t.counts.truncations = totals[TRUNCATIONS];
+    t.counts.changes = totals[CHANGES];
+    t.counts.virtual_us = (int64_t)totals[VIRTUAL_US];
+    t.memory_kib = totals[MEMORY_KIB];
+    json_text_bytes(json_object_get(stored, "check"), t.failure.check, sizeof t.failure.check);
+    json_text_bytes(json_object_get(stored, "observed"), t.failure.observed,
+                    sizeof t.failure.observed);
+
+    search_add(s, seed, &t);
+    if (t.failure.check[0] != '\0') {
+        s->progress(s, 1);
+    }
+    return true;
+}
 
 static bool has_bar(const struct raft_search_ask *ask)
 {
@@ -44,7 +105,8 @@ static bool has_bar(const struct raft_search_ask *ask)
 
 static void on_progress(const struct search *s, size_t new_failures)
 {
-    const struct raft_search_ask *ask = s->context;
+    const struct playing *p = s->context;
+    const struct raft_search_ask *ask = p->ask;
     fputs(has_bar(ask) ? "\r\033[K" : "", stderr);
 
     for (size_t i = s->failures_n - new_failures; i < s->failures_n && i < SHOWN_MAX; i++) {
@@ -54,13 +116,13 @@ static void on_progress(const struct search *s, size_t new_failures)
                 f->failure.observed, advice_typed(line_of(ask, "shrink", f->seed, line), typed));
     }
 
-    if (has_bar(ask) && s->done < s->n) {
-        fprintf(stderr, "%" PRIu64 " of %" PRIu64 " trials, %zu failed", s->done, s->n,
+    if (has_bar(ask) && s->done < ask->n) {
+        fprintf(stderr, "%" PRIu64 " of %" PRIu64 " trials, %zu failed", s->done, ask->n,
                 s->failures_n);
     }
 }
 
-static void print_json(const struct raft_search_ask *ask, const struct search *s, double wall_s)
+static json_t *range_json(const struct raft_search_ask *ask, const struct search *s, double wall_s)
 {
     const struct trial_counts *c = &s->counts;
     json_t *faults = json_object();
@@ -74,21 +136,22 @@ static void print_json(const struct raft_search_ask *ask, const struct search *s
     }
     for (const struct search_failure *f = s->failures; f < s->failures + s->failures_n; f++) {
         json_array_append_new(failed, json_integer((json_int_t)f->seed));
-        json_array_append_new(failures, json_pack("{s:I, s:s, s:o, s:s}", "seed",
-                                                  (json_int_t)f->seed, "check", f->failure.check,
-                                                  "observed", json_text_of(f->failure.observed),
-                                                  "rerun", line_of(ask, "seeds", f->seed, line)));
+        json_array_append_new(failures,
+                              json_pack("{s:I, s:o, s:o, s:s}", "seed", (json_int_t)f->seed,
+                                        "check", json_text_of(f->failure.check), "observed",
+                                        json_text_of(f->failure.observed), "rerun",
+                                        line_of(ask, "seeds", f->seed, line)));
     }
 
     /* The keys are those of any `sim`, so those about phones are there too. */
-    table_json(json_pack(
+    return json_pack(
         "{s:i, s:I, s:I, s:o, s:f, s:f, s:o, s:I, s:i, s:i, s:I, s:i, s:i, s:I, s:I, s:s, s:o, "
         "s:[]}",
-        "schema", 1, "seeds", (json_int_t)s->n, "first", (json_int_t)s->first, "failed", failed,
+        "schema", 1, "seeds", (json_int_t)ask->n, "first", (json_int_t)ask->first, "failed", failed,
         "virtual_s", (double)c->virtual_us / 1e6, "wall_s", wall_s, "faults", faults, "events",
         (json_int_t)c->events, "legs", 0, "records", 0, "elections", (json_int_t)c->elections,
         "pg_active", 0, "devices_lost", 0, "snapshots", (json_int_t)c->snapshots, "memory_mib",
-        (json_int_t)(s->memory_kib / 1024), "digest", digest, "failures", failures, "void"));
+        (json_int_t)(s->memory_kib / 1024), "digest", digest, "failures", failures, "void");
 }
 
 static void print_text(const struct search *s, double wall_s)
@@ -100,8 +163,8 @@ static void print_text(const struct search *s, double wall_s)
     }
 
     printf("%" PRIu64 " %s, %zu failed: %.0f virtual seconds in %.1f s, %" PRIu64 " MiB at most\n",
-           s->n, plural_of(s->n, "trial", "trials"), s->failures_n, (double)c->virtual_us / 1e6,
-           wall_s, s->memory_kib / 1024);
+           s->done, plural_of(s->done, "trial", "trials"), s->failures_n,
+           (double)c->virtual_us / 1e6, wall_s, s->memory_kib / 1024);
     printf("%" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, %" PRIu64 " %s, digest %016" PRIx64
            "\n",
            faults, plural_of(faults, "fault", "faults"), c->elections,
@@ -110,32 +173,45 @@ static void print_text(const struct search *s, double wall_s)
            plural_of(c->snapshots, "snapshot", "snapshots"), c->digest);
 }
 
-int raft_search_range(const struct raft_search_ask *ask)
+static int play_range(const struct raft_search_ask *ask, struct seed_range *range, struct search *s)
 {
-    struct search s = {.first = ask->first,
-                       .n = ask->n,
-                       .jobs = ask->jobs,
-                       .context = ask,
-                       .progress = on_progress};
-    const int64_t began_us = tick_now_us();
-    tick_catch_interrupts();
-    const bool whole = search_run(&s);
-    const double wall_s = (double)(tick_now_us() - began_us) / 1e6;
+    TRY(seed_range_open(range));
+    s->seeds = range->log.missing;
+    s->n = range->log.missing_n;
 
-    if (s.failures_n > SHOWN_MAX) {
-        outcome_progress("and %zu more failed", s.failures_n - SHOWN_MAX);
+    const bool whole = search_run(s);
+    const double wall_s = seed_range_wall_s(range);
+    fputs(has_bar(ask) ? "\r\033[K" : "", stderr);
+    if (s->failures_n > SHOWN_MAX) {
+        outcome_progress("and %zu more failed", s->failures_n - SHOWN_MAX);
     }
-    if (whole && ask->json) {
-        print_json(ask, &s, wall_s);
-    } else if (whole) {
-        print_text(&s, wall_s);
-    }
-
-    free(s.failures);
     if (!whole) {
-        return raft_search_cut_short();
+        return seed_range_cut_short();
     }
-    return s.failures_n > 0 ? OUTCOME_NO : OUTCOME_DONE;
+
+    if (!ask->json) {
+        print_text(s, wall_s);
+    }
+    return seed_range_end(range, s->done, range_json(ask, s, wall_s),
+                          s->failures_n > 0 ? OUTCOME_NO : OUTCOME_DONE);
+}
+
+int raft_search_range(const struct raft_search_ask *ask, struct seed_range *range)
+{
+    const struct playing playing = {ask, &range->log};
+    struct search s = {.jobs = ask->jobs,
+                       .until_us = range->until_us,
+                       .context = &playing,
+                       .progress = on_progress,
+                       .each = range->log.report != NULL ? store_trial : NULL};
+    range->name = "raft";
+    range->log.options = json_pack("{s:b, s:o}", "--raft", 1, "--plant", json_text_of(ask->plant));
+    range->log.context = &s;
+    range->log.take = take_trial;
+
+    const int code = play_range(ask, range, &s);
+    free(s.failures);
+    return seed_range_close(range, code);
 }
 
 /* -- One seed. -- */
@@ -146,7 +222,7 @@ static int find_trial(const struct raft_search_ask *ask, bool shrinks, struct tr
     if (trial_shrink(ask->first, shrinks, ask->jobs, ret)) {
         return OUTCOME_DONE;
     }
-    return raft_search_cut_short();
+    return seed_range_cut_short();
 }
 
 static bool has_failed(const struct trial_shrunk *found)

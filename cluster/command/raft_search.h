@@ -5,6 +5,7 @@
 
 #include "cluster/chaos/search/trial.h"
 #include "cluster/chaos/verdict/judge_print.h"
+#include "cluster/command/seed_range.h"
 
 #include <stdint.h>
 
@@ -16,7 +17,8 @@ struct raft_search_ask {
     bool json, quiet;
 };
 
-int raft_search_range(const struct raft_search_ask *ask);
+/* `range` has the seeds and the folders, and is not open yet. */
+int raft_search_range(const struct raft_search_ask *ask, struct seed_range *range);
 /* Print the trial of the first seed as an exercise file, or the shortest that fails like it. */
 int raft_search_print(const struct raft_search_ask *ask, bool shrinks);
 /* Find that shortest exercise, play it, and print its answer. */
@@ -24,8 +26,6 @@ int raft_search_shrink(const struct raft_search_ask *ask);
 
 /* -- Also for raft_quest. -- */
 
-/* The outcome of a search that did not come to its end. */
-int raft_search_cut_short(void);
 /* Print the trial as --print does. */
 void raft_search_put_file(const struct trial *t);
 /* Save the trial in the folder of a new run. With a place for the verdict, also play it there; that

@@ -7,9 +7,10 @@
 
 #include <jansson.h>
 
-#define VERDICT_OUTPUT_JUNIT     "write the checks there, as JUnit XML"
-#define VERDICT_OUTPUT_AT_MOST   "fail if one of its `timings` is longer, as pg_active_ms=1000"
-#define VERDICT_OUTPUT_SEEDS_MAX 1000000
+#define VERDICT_OUTPUT_JUNIT      "write the checks there, as JUnit XML"
+#define VERDICT_OUTPUT_AT_MOST    "fail if one of its `timings` is longer, as pg_active_ms=1000"
+#define VERDICT_OUTPUT_STOP_AFTER "start no new seed after this time; exit 75 if some are left"
+#define VERDICT_OUTPUT_SEEDS_MAX  1000000
 
 /* Each of these ends the program with 64 if the text is wrong. */
 /* "pg_active_ms=1000,elect_ms=500" as an object, a new reference; NULL for none. */

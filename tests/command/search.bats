@@ -52,7 +52,7 @@ refused() {
 @test "search: the options of whole sites are refused" {
     run -64 "$REHOME" sim --raft
     [[ "$output" == *"sim --raft --seeds 1..10000"* ]]
-    for option in "--faults crash" "--scenario subscriber-fails" "--report out" --sip; do
+    for option in "--faults crash" "--scenario subscriber-fails" --sip; do
         # shellcheck disable=SC2086 # an option and its value
         run -64 "$REHOME" sim --raft --seeds 1 $option
         [[ "$output" == *"${option% *} does not go with --raft"* ]]

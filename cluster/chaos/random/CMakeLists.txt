@@ -6,6 +6,7 @@ rehome_library(random
         chaos_hard.c
         chaos_wipe.c
         scenario_shrink.c
+        sim_result.c
         sim_seed.c
         sim_verdict.c
     USES runner shrink)

@@ -1,5 +1,6 @@
 #include "cluster/chaos/random/campaign.h"
 
+#include "cluster/chaos/runner/parts.h"
 #include "cluster/chaos/runner/scenario_run.h"
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/judge/text/json_text.h"
@@ -15,6 +16,15 @@
 #include <string.h>
 #include <sys/file.h>
 #include <unistd.h>
+
+static struct parts parts_of(const struct campaign *c)
+{
+    return (struct parts){.file = "campaign.json",
+                          .build = c->build,
+                          .options = c->options,
+                          .from = c->from,
+                          .report = c->folder};
+}
 
 static int save(const json_t *object, const char *path)
 {
@@ -61,6 +71,8 @@ static int take_over(const struct campaign *c)
     json_t *before = json_load_file(path, 0, NULL);
     json_t *now = json_pack("{s:i, s:o, s:i}", "schema", 1, "what", json_text_of(c->what), "pid",
                             (int)getpid());
+    const struct parts parts = parts_of(c);
+    parts_sign(&parts, now);
 
     const char *other = json_string_value(json_object_get(before, "what"));
     bool same = json_equal(json_object_get(before, "what"), json_object_get(now, "what")) != 0 &&
@@ -146,6 +158,46 @@ static json_t *load_verdict(const struct campaign *c, const char *path)
     return verdict;
 }
 
+/* The folder of a seed that did not pass is copied too. A lost machine may have left none. */
+static int take_seed(const struct campaign *c, const char *folder, uint64_t seed, json_t *verdict)
+{
+    char theirs[PATH_MAX], ours[PATH_MAX], whole[PATH_MAX];
+    snprintf(theirs, sizeof theirs, "%s/seed-%" PRIu64, folder, seed);
+    snprintf(ours, sizeof ours, "%s/seed-%" PRIu64, c->folder, seed);
+    workdir_remove(ours);
+
+    if (judge_outcome(verdict) != OUTCOME_DONE && access(theirs, F_OK) == 0) {
+        TRY(scenario_run_copy(theirs, ours, verdict));
+        json_object_set_new(verdict, "run", json_text_of(realpath(ours, whole)));
+    }
+
+    snprintf(ours, sizeof ours, "%s/seed-%" PRIu64 ".json", c->folder, seed);
+    return save(verdict, ours);
+}
+
+static json_t *load_seed(const struct campaign *c, const char *folder, uint64_t seed)
+{
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/seed-%" PRIu64 ".json", folder, seed);
+    return load_verdict(c, path);
+}
+
+static int take_folder(void *campaign, const char *folder, const json_t *)
+{
+    const struct campaign *c = campaign;
+    int code = OUTCOME_DONE;
+    for (uint64_t seed = c->first; seed - c->first < c->n && code == OUTCOME_DONE; seed++) {
+        json_t *theirs = load_seed(c, folder, seed);
+        json_t *ours = theirs != NULL ? load_seed(c, c->folder, seed) : NULL;
+        if (theirs != NULL && ours == NULL) {
+            code = take_seed(c, folder, seed, theirs);
+        }
+        json_decref(theirs);
+        json_decref(ours);
+    }
+    return code;
+}
+
 static int play_all(struct campaign *c, json_t *verdicts)
 {
     char path[PATH_MAX], kept[PATH_MAX];
@@ -185,12 +237,19 @@ static int play_all(struct campaign *c, json_t *verdicts)
 
 int campaign_run(struct campaign *c, json_t *verdicts)
 {
+    struct parts parts = parts_of(c);
+    TRY(parts_read(&parts)); /* refuse a folder before ours is touched */
     TRY(workdir_make_folder(c->folder));
 
     int lock = -1;
     int code = take_lock(c, &lock);
     if (code == OUTCOME_DONE) {
         code = take_over(c);
+    }
+    if (code == OUTCOME_DONE) {
+        parts.context = c;
+        parts.take = take_folder;
+        code = parts_read(&parts);
     }
     if (code == OUTCOME_DONE) {
         code = play_all(c, verdicts);

@@ -1,7 +1,7 @@
 /* campaign: a range of seeds, one run after the other, in a folder that lets it resume where it
  * stopped.
  *
- *     campaign.json     what is played, and the cluster of the running command; campaign.lock
+ *     campaign.json     what is played, by which build, and the running command; campaign.lock
  *     seed-N.json       the verdict of a seed; it is done if this build has played it
  *     seed-N/           a copy of the run of one that did not pass
  *
@@ -18,6 +18,8 @@ struct campaign {
     const char *folder;
     const char *what;  /* everything that defines the runs, except the seed */
     const char *build; /* identifies the programs and a cluster that was up; saved with each seed */
+    json_t *options;   /* the same as `what`, for other machines (parts.h) */
+    const char *const *from; /* the folders of other campaigns, whose seeds are copied */
     uint64_t first, n;
     int64_t stop_after_us; /* no new seed starts after this; 0: no limit */
     bool quiet;

@@ -192,6 +192,7 @@ int campaign_sum_print(const struct campaign *c, const json_t *verdicts, bool js
                   (json_int_t)c->first, "seeds", (json_int_t)c->n, "done", (json_int_t)done,
                   "passed", (json_int_t)(done - json_array_size(failures)), "faults",
                   (json_int_t)faults, "kinds", kinds_json(verdicts), "failures", failures);
+    json_object_set_new(sum, "build", json_string(c->build));
     json_object_set_new(sum, "played", json_integer((json_int_t)c->played));
     json_object_set_new(sum, "other_build", json_integer(0)); /* scripts may still ask */
 

@@ -22,11 +22,6 @@ static void add_doubt(struct sim_verdict *v, uint64_t seed, const struct check_r
 
 void sim_verdict_add(struct sim_verdict *v, uint64_t seed, const struct sim_outcome *outcome)
 {
-    if (outcome == NULL) {
-        v->seeds[VERDICT_FAIL]++;
-        return;
-    }
-
     v->seeds[outcome->verdict]++;
     for (size_t i = 0; i < outcome->results_n; i++) {
         if (outcome->verdict == VERDICT_INCONCLUSIVE && outcome->results[i].decides) {

@@ -13,7 +13,6 @@ struct sim_verdict {
     struct check_result doubt; /* what decided that one */
 };
 
-/* `outcome` is NULL for a seed that crashed. */
 void sim_verdict_add(struct sim_verdict *v, uint64_t seed, const struct sim_outcome *outcome);
 /* A range passes if no seed fails, all were played as written, and at least one passes: among many
  * seeds, chance leaves some without a case for a check. */

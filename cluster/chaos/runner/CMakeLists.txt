@@ -37,6 +37,7 @@ rehome_library(runner
         scenario_virtual.c
         scenario_workload.c
         scenario_write.c
+        seed_log.c
     USES verdict)
 
 rehome_test(pool USES runner)

@@ -4,15 +4,18 @@
 #include "cluster/lab/host/process/build_id.h"
 #include "cluster/lab/host/workdir/workdir.h"
 #include "cluster/terminal/outcome.h"
+#include "node/base/checksum.h"
+#include "node/base/fault.h"
 
 #include <dirent.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define SCHEMA    1
-#define VALUE_LEN 128
+#define VALUE_LEN 256
 #define LEAVE_OUT "leave that folder out, and its seeds are played here"
 
 static const char *build_of(const struct parts *p)
@@ -96,6 +99,35 @@ static int check(const struct parts *p, const char *folder, const json_t *result
     return check_options(p, folder, options);
 }
 
+bool parts_match(const struct parts *p, const char *folder)
+{
+    char path[PATH_MAX + NAME_MAX], ignored[1];
+    snprintf(path, sizeof path, "%s/%s", folder, p->file);
+    json_t *results = json_load_file(path, 0, NULL);
+
+    outcome_capture(ignored, sizeof ignored);
+    const int code = check(p, folder, results);
+    outcome_capture(NULL, 0);
+    json_decref(results);
+    return code == OUTCOME_DONE;
+}
+
+json_t *parts_hash(const char *text)
+{
+    return json_sprintf("%016" PRIx64, checksum_bytes(CHECKSUM_BEGIN, text, strlen(text)));
+}
+
+json_t *parts_kinds(uint32_t kinds)
+{
+    json_t *names = json_string("");
+    for (enum fault_kind k = FAULT_NONE + 1; k < FAULT_COUNT; k++) {
+        if ((kinds >> k & 1) != 0) {
+            json_text_add(names, "%s%s", json_string_length(names) > 0 ? "," : "", fault_word(k));
+        }
+    }
+    return names;
+}
+
 /* Read the folder's results if it has any, and count them. */
 static int read_folder(const struct parts *p, const char *folder, uint32_t *found)
 {
@@ -110,7 +142,7 @@ static int read_folder(const struct parts *p, const char *folder, uint32_t *foun
 
     json_t *results = json_load_file(path, 0, NULL);
     int code = check(p, folder, results);
-    if (code == OUTCOME_DONE) {
+    if (code == OUTCOME_DONE && p->take != NULL) {
         code = p->take(p->context, folder, results);
     }
     json_decref(results);

@@ -8,6 +8,7 @@
 #include "node/base/err.h"
 
 #include <jansson.h>
+#include <stdint.h>
 
 struct parts {
     const char *file;  /* the name of the results in a folder, as "sweep.json" */
@@ -21,7 +22,7 @@ struct parts {
     const char *report;      /* this folder may have no results yet; may be NULL */
     void *context;
     /* Take the seeds that are wanted and still missing. Returns an outcome, and prints any
-     * error. */
+     * error. NULL: the folders are only checked. */
     int (*take)(void *context, const char *folder, const json_t *results);
 };
 
@@ -31,6 +32,12 @@ void parts_sign(const struct parts *p, json_t *results);
  * have it. Prints any error: OUTCOME_DATA for a folder of another build or of other options, for
  * a damaged one, and for one without results. */
 MUST_CHECK int parts_read(const struct parts *p);
+/* Whether the folder has results that parts_read would take. Prints nothing. */
+bool parts_match(const struct parts *p, const char *folder);
+/* The hash of a text, as a value for `options`. */
+json_t *parts_hash(const char *text);
+/* Likewise, the names of the faults in a mask of 1 << kind. */
+json_t *parts_kinds(uint32_t kinds);
 /* For `take`: print that the results are damaged, and return OUTCOME_DATA. */
 int parts_damaged(const struct parts *p, const char *folder);
 

@@ -254,12 +254,17 @@ static uint32_t busy(const struct job *jobs, uint32_t n)
     return count;
 }
 
+static bool has_more(const struct pool_work *w, uint64_t next)
+{
+    return next < w->n && (next == 0 || w->until_us == 0 || tick_now_us() < w->until_us);
+}
+
 /* Give an idle job its own piece again, or else the next one, if any is left. */
 static void employ(const struct pool_work *w, struct job *j, uint64_t *next)
 {
     uint64_t piece = j->piece;
     if (!j->goes_on && !j->repeats) {
-        if (*next == w->n) {
+        if (!has_more(w, *next)) {
             return;
         }
         piece = (*next)++;
@@ -286,7 +291,7 @@ bool pool_run(const struct pool_work *w)
         memory_need(jobs[i].result != MAP_FAILED);
     }
 
-    while (busy(jobs, n) > 0 || (going && next < w->n)) {
+    while (busy(jobs, n) > 0 || (going && has_more(w, next))) {
         for (struct job *j = jobs; j < jobs + n; j++) {
             if (j->pid == 0 && going && obstacle.code == OUTCOME_DONE) {
                 employ(w, j, &next);

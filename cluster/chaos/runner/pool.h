@@ -33,9 +33,12 @@ struct pool_work {
     /* Whether `run` may begin a piece anew, with an empty result, after its child was killed from
      * outside. Otherwise such a kill ends the work. */
     bool repeats;
+    /* By tick_now_us. After it, no piece begins but the first; 0: no limit. */
+    int64_t until_us;
 };
 
-/* Run all pieces. Returns false if `stop` ended the work, or the machine did. */
+/* Run all pieces, or those that begin in time. Returns false if `stop` ended the work, or the
+ * machine did. */
 bool pool_run(const struct pool_work *work);
 /* Print how the machine has ended the last pool_run, and return the exit code for that. */
 int pool_error(void);

@@ -18,16 +18,21 @@
 
 /* It is in memory that outlives the child, which a trial may crash. */
 struct batch {
-    uint32_t played, failures_n;
-    struct trial_counts counts;
+    uint32_t played;
     struct search_finds finds;
     uint64_t memory_kib;
-    struct search_failure failures[BATCH_MAX];
+    struct search_trial trials[BATCH_MAX];
 };
 
 static uint64_t batch_size(const struct search *s)
 {
     return min((s->n - 1) / s->jobs + 1, (uint64_t)BATCH_MAX);
+}
+
+static uint64_t seed_of(const struct search *s, uint64_t piece, uint32_t nth)
+{
+    const uint64_t index = piece * batch_size(s) + nth;
+    return s->seeds != NULL ? s->seeds[index] : s->first + index;
 }
 
 static void add_counts(struct trial_counts *sum, const struct trial_counts *more)
@@ -63,14 +68,6 @@ static void keep_if_short(struct search_finds *finds, struct search_find find)
     }
 }
 
-static void end_trial(struct batch *b, uint64_t first, const struct trial_failure *failure)
-{
-    if (failure->check[0] != '\0') {
-        b->failures[b->failures_n++] = (struct search_failure){first + b->played, *failure};
-    }
-    b->played++;
-}
-
 /* This runs in the child, and again from where it was after each crash. */
 static void run_batch(void *context, uint64_t piece, void *state)
 {
@@ -82,7 +79,7 @@ static void run_batch(void *context, uint64_t piece, void *state)
 
     while (b->played < min(batch_size(s), s->n - skipped)) {
         struct trial_result result;
-        const uint64_t seed = s->first + skipped + b->played;
+        const uint64_t seed = seed_of(s, piece, b->played);
         if (s->quest != NULL) {
             trial_play_quest_seed(s->quest, seed, &trial, &result);
         } else {
@@ -94,41 +91,55 @@ static void run_batch(void *context, uint64_t piece, void *state)
             keep_if_short(&b->finds, (struct search_find){seed, trial.steps_n});
             result.failure.check[0] = '\0';
         }
-        add_counts(&b->counts, &result.counts);
-        end_trial(b, s->first + skipped, &result.failure);
+        b->trials[b->played++] =
+            (struct search_trial){.counts = result.counts, .failure = result.failure};
     }
 
     struct rusage used;
     b->memory_kib = getrusage(RUSAGE_SELF, &used) == 0 ? (uint64_t)used.ru_maxrss : 0;
 }
 
-static void on_crash(void *context, uint64_t piece, void *state, const char *message)
+static void on_crash(void *, uint64_t, void *state, const char *message)
 {
-    const struct search *s = context;
-    const struct trial_failure crash = trial_play_crash(message);
-    end_trial(state, s->first + piece * batch_size(s), &crash);
+    struct batch *b = state;
+    b->trials[b->played++] = (struct search_trial){.failure = trial_play_crash(message)};
 }
 
-static void on_done(void *context, uint64_t, const void *state, const char *)
+void search_add(struct search *s, uint64_t seed, const struct search_trial *trial)
+{
+    s->done++;
+    s->memory_kib = max(s->memory_kib, trial->memory_kib);
+    add_counts(&s->counts, &trial->counts);
+
+    if (trial->failure.check[0] != '\0') {
+        s->failures =
+            memory_grow(s->failures, s->failures_n, &s->failures_cap, sizeof *s->failures);
+        s->failures[s->failures_n++] = (struct search_failure){seed, trial->failure};
+    }
+}
+
+static void on_done(void *context, uint64_t piece, const void *state, const char *)
 {
     struct search *s = context;
     const struct batch *b = state;
+    const size_t failed_before = s->failures_n;
 
-    s->done += b->played;
-    s->memory_kib = max(s->memory_kib, b->memory_kib);
-    add_counts(&s->counts, &b->counts);
     s->finds.met += b->finds.met;
     for (uint32_t i = 0; i < b->finds.n; i++) {
         keep_if_short(&s->finds, b->finds.shortest[i]);
     }
-    for (uint32_t i = 0; i < b->failures_n; i++) {
-        s->failures =
-            memory_grow(s->failures, s->failures_n, &s->failures_cap, sizeof *s->failures);
-        s->failures[s->failures_n++] = b->failures[i];
+
+    for (uint32_t i = 0; i < b->played; i++) {
+        struct search_trial trial = b->trials[i];
+        trial.memory_kib = b->memory_kib;
+        search_add(s, seed_of(s, piece, i), &trial);
+        if (s->each != NULL) {
+            s->each(s, seed_of(s, piece, i), &trial);
+        }
     }
 
     if (s->progress != NULL) {
-        s->progress(s, b->failures_n);
+        s->progress(s, s->failures_n - failed_before);
     }
 }
 
@@ -146,16 +157,18 @@ static int by_seed(const void *a, const void *b)
 
 bool search_run(struct search *s)
 {
-    const bool whole = pool_run(&(struct pool_work){.context = s,
-                                                    .n = (s->n - 1) / batch_size(s) + 1,
-                                                    .jobs = s->jobs,
-                                                    .limit_s = LIMIT_S,
-                                                    .result_size = sizeof(struct batch),
-                                                    .run = run_batch,
-                                                    .crashed = on_crash,
-                                                    .done = on_done,
-                                                    .repeats = true,
-                                                    .stop = interrupted});
+    const bool whole =
+        pool_run(&(struct pool_work){.context = s,
+                                     .n = s->n > 0 ? (s->n - 1) / batch_size(s) + 1 : 0,
+                                     .jobs = s->jobs,
+                                     .limit_s = LIMIT_S,
+                                     .result_size = sizeof(struct batch),
+                                     .run = run_batch,
+                                     .crashed = on_crash,
+                                     .done = on_done,
+                                     .repeats = true,
+                                     .until_us = s->until_us,
+                                     .stop = interrupted});
     if (s->failures_n > 0) {
         qsort(s->failures, s->failures_n, sizeof *s->failures, by_seed);
     }

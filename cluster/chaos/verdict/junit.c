@@ -11,6 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define HEAD      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rehome\">\n"
+#define SEEDS_MAX 10 /* failed seeds of a range that are listed */
+
 enum end { PASSED, FAILURE, ERROR, SKIPPED, ENDS };
 
 static enum end end_of(const json_t *check)
@@ -152,7 +155,7 @@ int junit_write(const char *path_or_null, const struct junit *j)
     }
 
     FILE *f = out_file_begin(&file);
-    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"rehome\">\n", f);
+    fputs(HEAD, f);
     if (json_is_object(j->verdicts)) {
         put_suite(f, j->verdicts, j->campaign);
     }
@@ -164,5 +167,87 @@ int junit_write(const char *path_or_null, const struct junit *j)
     }
     fputs("</testsuites>\n", f);
 
+    return out_file_end(&file, path_or_null);
+}
+
+/* -- A range of `rehome sim`. -- */
+
+static long long number_at(const json_t *object, const char *key)
+{
+    return json_integer_value(json_object_get(object, key));
+}
+
+static void put_clean(FILE *f, const json_t *object, const char *key)
+{
+    char *text = strdup(json_text_at(object, key));
+    memory_need(text != NULL);
+    user_output_clean(text);
+    page_text(f, text);
+    free(text);
+}
+
+static void put_failed_seeds(FILE *f, const json_t *range)
+{
+    const json_t *failures = json_object_get(range, "failures");
+    const json_t *voids = json_object_get(range, "void");
+    fprintf(f, "<failure message=\"%zu of %lld seeds failed\">", json_array_size(failures),
+            number_at(range, "done"));
+
+    for (size_t i = 0; i < json_array_size(failures) && i < SEEDS_MAX; i++) {
+        const json_t *failure = json_array_get(failures, i);
+        fprintf(f, "seed %lld: ", number_at(failure, "seed"));
+        put_clean(f, failure, "check");
+        fputs(": ", f);
+        put_clean(f, failure, "observed");
+        fputs("\n  again:  ", f);
+        put_clean(f, failure, "rerun");
+        fputc('\n', f);
+    }
+    for (size_t i = 0; i < json_array_size(voids); i++) {
+        fputs("void: too few ", f);
+        put_clean(f, json_array_get(voids, i), "what");
+        fputc('\n', f);
+    }
+    fputs("</failure>", f);
+}
+
+static void begin_case(FILE *f, const char *suite, const char *name)
+{
+    fputs("    <testcase classname=\"", f);
+    page_text(f, suite);
+    fprintf(f, "\" name=\"%s\">", name);
+}
+
+int junit_write_range(const char *path_or_null, const char *name, const json_t *range, int code)
+{
+    const long long done = number_at(range, "done");
+    const long long left = number_at(range, "seeds") - done;
+    struct out_file file;
+    if (path_or_null == NULL) {
+        return OUTCOME_DONE;
+    }
+
+    FILE *f = out_file_begin(&file);
+    fputs(HEAD "  <testsuite name=\"", f);
+    page_text(f, name);
+    fprintf(f, "\" tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"%d\" time=\"%.3f\">\n",
+            left > 0 ? 2 : 1, code == OUTCOME_NO, code == OUTCOME_INCONCLUSIVE, left > 0,
+            json_number_value(json_object_get(range, "wall_s")));
+
+    begin_case(f, name, "no seed fails");
+    if (code == OUTCOME_NO) {
+        put_failed_seeds(f, range);
+    } else if (code == OUTCOME_INCONCLUSIVE) {
+        put_reason(f, "error", "The seeds could not be judged. The output says why.", NULL, NULL);
+    }
+    fprintf(f, "<system-out>Seeds played: %lld, from %lld on.</system-out></testcase>\n", done,
+            number_at(range, "first"));
+
+    if (left > 0) {
+        begin_case(f, name, "every seed is played");
+        put_reason(f, "skipped", "The time of --stop-after is over.", NULL, NULL);
+        fputs("</testcase>\n", f);
+    }
+    fputs("  </testsuite>\n</testsuites>\n", f);
     return out_file_end(&file, path_or_null);
 }

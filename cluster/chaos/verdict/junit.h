@@ -17,5 +17,9 @@ struct junit {
 
 /* Write the XML file; do nothing for a NULL path. Prints any error. */
 MUST_CHECK int junit_write(const char *path_or_null, const struct junit *j);
+/* The same for the JSON of `rehome sim`, whose exit code is `code`. The whole range is one case,
+ * because its seeds may be others each night. Seeds that are left make a skipped one. */
+MUST_CHECK int junit_write_range(const char *path_or_null, const char *name, const json_t *range,
+                                 int code);
 
 #endif

@@ -45,7 +45,7 @@
     X("reason_code", "why an agent is not ready or logged out; ask for the number itself")    \
     X("first", "the first of a range of seeds or log entries")                                \
     X("last", "the last of a range of seeds or log entries")                                  \
-    X("done", "of a campaign: the seeds that have a verdict")                                 \
+    X("done", "of a range of seeds: those that have a verdict")                               \
     X("passed", "the checks of a run, or the seeds of a campaign, that passed")               \
     X("counted", "the checks that passed, failed, or made the run inconclusive")              \
     X("played", "of a campaign: the seeds that this command played")                          \
@@ -70,6 +70,7 @@
     X("bytes", "of a log entry: its size")                                                    \
     X("devices_lost", "of a simulation: how often a device lost its CallManager")             \
     X("events", "how many events were logged")                                                \
+    X("build", "a checksum of the programs that gave the result")                             \
     X("memory_mib", "of a simulation: the most memory that it took")                          \
     X("virtual_s", "of a simulation: the simulated seconds")                                  \
     X("wall_s", "of a simulation: the real seconds")                                          \
