@@ -16,7 +16,8 @@ static int wait_until_over(struct view *s)
 
     for (;;) {
         status_poll_run(s->client, &s->cluster, SURVEY_MS, &s->cluster_status);
-        if (call_traffic_is_over(s->client, &s->cluster, &s->cluster_status, why)) {
+        if (call_traffic_left(s->client, &s->cluster, &s->cluster_status, why) ==
+            CALL_TRAFFIC_NOTHING) {
             return OUTCOME_DONE;
         }
         if (tick_interrupted()) {

@@ -335,8 +335,9 @@ play_with_talk() {
 @test "a cluster that stays unhealthy fails after the extra time for long calls" {
     with "at: 0s, for: 2s, fault: crash, target: sub1" >one.yaml
     sed -i '/^finally:/a\  - {step: break, target: pgb, within: 1s, text: it stays down}' one.yaml
-    play_with_talk 6s
-    is '.verdict == "fail" and any(.checks[]; .id == "STEP" and (.observed | startswith("not within 34 s")))'
+    play_with_talk 60s
+    is '.verdict == "fail" and any(.checks[] | select(.id == "STEP") | .observed | capture("^not within (?<s>[0-9]+) s: pgb is down");
+        .s | tonumber | . > 30 and . < 30 + 4 * (20 + 1 + 60 + 3))'
 }
 
 @test "agents and phones that a policy leaves to a person do not fail a run, unless they cannot work" {

@@ -166,6 +166,9 @@ const char *scenario_advice_for(const struct scenario_step_state *st,
                                 const struct scenario_step *step, bool timed_out)
 {
     const struct topology *t = &st->cluster->topology;
+    if (st->is_preparing && st->unhealed[0] != '\0') {
+        return "Heal first, with `rehome heal`, and then start the run again.";
+    }
     if (st->setup.is_random || (step->step == SCENARIO_FAULTS && timed_out)) {
         return "";
     }

@@ -44,10 +44,7 @@ static int poll_until(struct scenario_step_state *st, const struct scenario_awai
 int scenario_await(struct scenario_step_state *st, struct scenario_await wait)
 {
     int code = poll_until(st, &wait, st->step->limit, st->until_us);
-    if (code == OUTCOME_TIMEOUT) {
-        st->overtime = scenario_overtime_grant(st, wait.calls);
-    }
-    if (st->overtime.us > 0) {
+    while (code == OUTCOME_TIMEOUT && scenario_overtime_extend(st, wait.calls)) {
         code = poll_until(st, &wait, st->overtime, st->until_us + st->overtime.us);
     }
 

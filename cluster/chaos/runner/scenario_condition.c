@@ -89,6 +89,11 @@ static bool is_healthy(struct scenario_step_state *st)
 
     const bool healthy = cluster_status_healthy(status, t, &homes, st->why);
     free(status);
+
+    /* A preserved call keeps its agent logged out. While new calls begin, some are always up. */
+    if (st->traffic_off && st->cluster_status->calls + st->cluster_status->preserved > 0) {
+        scenario_overtime_note_calls(st);
+    }
     return healthy;
 }
 
@@ -121,9 +126,15 @@ static bool nodes_serve(struct scenario_step_state *st)
 static bool is_home(struct scenario_step_state *st)
 {
     struct cluster_status_homes h;
-    return nodes_serve(st) && homes_of(st, &h) &&
-           (cluster_status_away(&h) == 0 ||
-            missing(st, "%u of %u devices are at home", h.at_home, h.total - h.sip));
+    if (!nodes_serve(st) || !homes_of(st, &h)) {
+        return false;
+    }
+
+    if (h.away_busy > 0 && st->cluster_status->fallback != FALLBACK_MANUAL) {
+        scenario_overtime_note_calls(st);
+    }
+    return cluster_status_away(&h) == 0 ||
+           missing(st, "%u of %u devices are at home", h.at_home, h.total - h.sip);
 }
 
 /* Whether the phones are back on their home nodes. Gateways that still drain their calls need not
@@ -275,11 +286,19 @@ static bool has_routed(struct scenario_step_state *st)
 static bool nothing_preserved(struct scenario_step_state *st)
 {
     struct cluster_status_homes h;
-    return homes_of(st, &h) &&
-           ((st->cluster_status->preserved == 0 && h.in_call == 0) ||
-            missing(st, "%u %s preserved, %u %s", st->cluster_status->preserved,
-                    plural_of(st->cluster_status->preserved, "call is", "calls are"), h.in_call,
-                    plural_of(h.in_call, "device waits", "devices wait")));
+    if (!homes_of(st, &h)) {
+        return false;
+    }
+
+    const uint32_t preserved = st->cluster_status->preserved;
+    if (preserved == 0 && h.in_call == 0) {
+        return true;
+    }
+
+    scenario_overtime_note_calls(st);
+    return missing(st, "%u %s preserved, %u %s", preserved,
+                   plural_of(preserved, "call is", "calls are"), h.in_call,
+                   plural_of(h.in_call, "device waits", "devices wait"));
 }
 
 /* Whether all members have had the same state hash for SETTLED_MS. The applied index is not
@@ -418,7 +437,13 @@ static bool have_snapshots(struct scenario_step_state *st)
 
 static bool is_quiet(struct scenario_step_state *st)
 {
-    st->is_delivered = call_traffic_is_over(st->client, st->cluster, st->cluster_status, st->why);
+    const enum call_traffic_left left =
+        call_traffic_left(st->client, st->cluster, st->cluster_status, st->why);
+    if (left == CALL_TRAFFIC_CALLS && st->traffic_off) {
+        scenario_overtime_note_calls(st);
+    }
+
+    st->is_delivered = left == CALL_TRAFFIC_NOTHING;
     return st->is_delivered;
 }
 
@@ -466,6 +491,15 @@ static void dismiss_late(struct scenario_step_state *st, struct duration within,
 
 int scenario_condition_healthy(struct scenario_step_state *st)
 {
+    /* A scenario undoes only its own faults, so it would wait in vain. */
+    if (st->is_preparing && st->unhealed[0] != '\0') {
+        scenario_step_survey(st);
+        if (!is_healthy(st)) {
+            (void)missing(st, "a fault from before the run is in place (%s)", st->unhealed);
+            return OUTCOME_NO;
+        }
+    }
+
     return scenario_await(
         st, (struct scenario_await){.holds = is_healthy, .calls = SCENARIO_OVERTIME_LAST_CALL});
 }
@@ -508,7 +542,7 @@ int scenario_condition_rest(struct scenario_step_state *st)
 int scenario_condition_preserved_over(struct scenario_step_state *st)
 {
     return scenario_await(st, (struct scenario_await){.holds = nothing_preserved,
-                                                      .calls = SCENARIO_OVERTIME_PRESERVED});
+                                                      .calls = SCENARIO_OVERTIME_LAST_CALL});
 }
 
 int scenario_condition_quorum(struct scenario_step_state *st)

@@ -5,27 +5,34 @@
 
 #include <stdio.h>
 
-/* The limits of steps were chosen for these mean times of a call. Each time is drawn up to 1.5
- * times its mean, and can begin again after a transfer or a failover. */
-#define USUAL_PATIENCE_MS  20000
-#define USUAL_RING_MS      1000
-#define USUAL_TALK_MS      5000
-#define USUAL_WRAPUP_MS    3000
+/* A call lasts at most so many times the sum of its mean times. Each time is drawn up to 1.5 times
+ * its mean, and can begin again after a transfer or a failover. */
 #define LONGEST_CALL_TIMES 4
 
-/* And for this mean time between two calls. One gap in 20,000 is ten times its mean. */
+/* The limits of steps were chosen for this mean time between two calls. One gap in 20,000 is ten
+ * times its mean. */
 #define USUAL_GAP_MS      1000
 #define LONGEST_GAP_TIMES 10
 
 /* Virtual time is cheap, so a simulated `given` waits this much longer for a call. */
 #define FIRST_CALL_MS 120000
 
-static int64_t excess_us(struct duration mean, int64_t usual_ms)
+#define SECOND_US 1000000
+
+static bool has_traffic(const struct topology_traffic *t)
 {
-    return max(mean.us - usual_ms * 1000, INT64_C(0));
+    return t->agent_calls_mps > 0 || t->phone_calls_mps > 0;
 }
 
-/* The extra time for a step that waits for a call, on a site where calls are rare. */
+/* For how long a fickle agent lets the phone ring. */
+static int64_t rung_us(const struct topology *t)
+{
+    return t->traffic.fickle_percent > 0 ? t->timers.ring_timeout.us : 0;
+}
+
+/* -- A step that waits for a call to begin. -- */
+
+/* The extra time on a site where calls are rare. */
 static int64_t rarity_us(const struct topology_traffic *t, enum scenario_overtime_calls calls)
 {
     const int64_t mps =
@@ -33,50 +40,81 @@ static int64_t rarity_us(const struct topology_traffic *t, enum scenario_overtim
     if (mps == 0) {
         return 0;
     }
-    return LONGEST_GAP_TIMES * excess_us(duration_ms(1000 * 1000 / mps), USUAL_GAP_MS);
+
+    const int64_t excess_ms = max(1000 * 1000 / mps - USUAL_GAP_MS, INT64_C(0));
+    return duration_ms(LONGEST_GAP_TIMES * excess_ms).us;
 }
 
-/* The extra time for a step that waits until calls end, on a site with long simulated calls. A call
- * that a fickle agent lets ring is long too, and keeps that agent from the next one. */
-static int64_t simulated_us(const struct scenario_step_state *st,
+static int64_t next_call_us(const struct scenario_step_state *st,
                             enum scenario_overtime_calls calls)
 {
-    const struct topology_traffic *t = &st->cluster->topology.traffic;
-    if (t->agent_calls_mps == 0 && t->phone_calls_mps == 0) {
-        return 0;
-    }
+    const struct topology *t = &st->cluster->topology;
+    int64_t us = 0;
 
-    const int64_t rung_us =
-        t->fickle_percent > 0 ? st->cluster->topology.timers.ring_timeout.us : 0;
-    if (calls == SCENARIO_OVERTIME_ROUTED || calls == SCENARIO_OVERTIME_ANY_CALL) {
-        /* A fickle agent lets the phone ring, and pauses for as long. */
-        return 2 * rung_us + (st->traffic_off ? 0 : rarity_us(t, calls));
+    /* A fickle agent lets the phone ring, and pauses for as long. */
+    if (has_traffic(&t->traffic)) {
+        us = 2 * rung_us(t) + (st->traffic_off ? 0 : rarity_us(&t->traffic, calls));
     }
-    if (calls == SCENARIO_OVERTIME_NONE ||
-        (calls == SCENARIO_OVERTIME_LAST_CALL && !st->traffic_off)) {
-        return 0;
+    if (calls == SCENARIO_OVERTIME_ANY_CALL && st->is_preparing && st->ops->world != NULL) {
+        us += duration_ms(FIRST_CALL_MS).us;
     }
-
-    return LONGEST_CALL_TIMES *
-           (excess_us(t->patience, USUAL_PATIENCE_MS) + excess_us(t->ring_mean, USUAL_RING_MS) +
-            excess_us(t->talk_mean, USUAL_TALK_MS) + excess_us(t->wrapup_mean, USUAL_WRAPUP_MS) +
-            rung_us);
+    return us;
 }
 
-struct duration scenario_overtime_grant(struct scenario_step_state *st,
-                                        enum scenario_overtime_calls calls)
+/* -- A step that waits for calls to end. -- */
+
+static int64_t longest_call_us(const struct topology *t)
 {
-    struct duration more = {simulated_us(st, calls)};
+    const struct topology_traffic *traffic = &t->traffic;
+    if (!has_traffic(traffic)) {
+        return 0;
+    }
+    return LONGEST_CALL_TIMES * (traffic->patience.us + traffic->ring_mean.us +
+                                 traffic->talk_mean.us + traffic->wrapup_mean.us + rung_us(t));
+}
+
+void scenario_overtime_note_calls(struct scenario_step_state *st)
+{
+    const int64_t began_us = st->until_us - st->step->limit.us;
+    st->held_us = scenario_step_now_us(st) - began_us;
+}
+
+/* The step's limit counts from the end of the last call that has kept it waiting. For example, a
+ * gateway goes home only without calls, and on a busy site its last caller may queue for 30 s. A
+ * step `home` with 20 s then has 50 s, while a gateway that stays away without a call has 20 s. */
+static int64_t last_call_us(const struct scenario_step_state *st)
+{
+    const int64_t whole_seconds_us = (st->held_us + SECOND_US - 1) / SECOND_US * SECOND_US;
+    return min(whole_seconds_us, longest_call_us(&st->cluster->topology));
+}
+
+/* -- Both. -- */
+
+static int64_t by_hand_us(struct scenario_step_state *st, enum scenario_overtime_calls calls)
+{
     const bool needs_phones =
         calls != SCENARIO_OVERTIME_NONE && calls != SCENARIO_OVERTIME_ANY_CALL;
-    const bool real = st->ops->world == NULL;
+    if (!needs_phones || st->ops->world != NULL ||
+        !call_traffic_end_by_hand(st->client, st->cluster)) {
+        return 0;
+    }
 
-    if (calls == SCENARIO_OVERTIME_ANY_CALL && st->is_preparing && !real) {
-        more.us += duration_ms(FIRST_CALL_MS).us;
+    snprintf(st->detail, sizeof st->detail, "after the calls by hand were hung up");
+    return st->step->limit.us;
+}
+
+bool scenario_overtime_extend(struct scenario_step_state *st, enum scenario_overtime_calls calls)
+{
+    const bool awaits_call =
+        calls == SCENARIO_OVERTIME_ROUTED || calls == SCENARIO_OVERTIME_ANY_CALL;
+    int64_t us = awaits_call ? next_call_us(st, calls) : last_call_us(st);
+    if (st->overtime.us == 0) {
+        us += by_hand_us(st, calls);
     }
-    if (needs_phones && real && call_traffic_end_by_hand(st->client, st->cluster)) {
-        snprintf(st->detail, sizeof st->detail, "after the calls by hand were hung up");
-        more.us += st->step->limit.us;
+
+    if (us <= st->overtime.us) {
+        return false;
     }
-    return more;
+    st->overtime.us = us;
+    return true;
 }

@@ -7,17 +7,16 @@
 /* What a step waits for, as far as calls decide how long that takes. */
 enum scenario_overtime_calls {
     SCENARIO_OVERTIME_NONE,
-    SCENARIO_OVERTIME_ANY_CALL,  /* a call of any kind */
-    SCENARIO_OVERTIME_ROUTED,    /* a call that the controller routes */
-    SCENARIO_OVERTIME_PRESERVED, /* the end of the preserved calls */
-    /* The end of all calls: a preserved one keeps its agent logged out, and any call keeps its
-     * gateway from home. */
-    SCENARIO_OVERTIME_LAST_CALL
+    SCENARIO_OVERTIME_ANY_CALL, /* a call of any kind */
+    SCENARIO_OVERTIME_ROUTED,   /* a call that the controller routes */
+    SCENARIO_OVERTIME_LAST_CALL /* the end of the calls that its condition notes */
 };
 
-/* How much longer the current step may wait, now that its time is up. On real processes this hangs
- * up the calls that were dialled by hand, because they never end by themselves. */
-struct duration scenario_overtime_grant(struct scenario_step_state *st,
-                                        enum scenario_overtime_calls calls);
+/* Record that calls keep the current step waiting at this moment. */
+void scenario_overtime_note_calls(struct scenario_step_state *st);
+/* Raise the `overtime` of the current step, now that its time is up. Returns false if it has had
+ * all that it may get. On real processes this hangs up the calls that were dialled by hand, because
+ * they never end by themselves. */
+bool scenario_overtime_extend(struct scenario_step_state *st, enum scenario_overtime_calls calls);
 
 #endif

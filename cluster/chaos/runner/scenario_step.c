@@ -289,7 +289,7 @@ int scenario_step_run(struct scenario_step_state *st, const struct scenario_step
     st->subject = (struct proc_id){0};
     st->order = st->trap = 0;
     st->resting = 0;
-    st->overtime.us = 0;
+    st->overtime.us = st->held_us = 0;
     st->wait.until_us = 0;
     scenario_step_wait_begin(st);
 

@@ -124,12 +124,15 @@ struct scenario_step_state {
     uint32_t rested;          /* the most agents that a step has made not ready */
     bool traffic_off;         /* a step has stopped new calls */
     struct duration overtime; /* what calls added to the limit of the last step */
+    int64_t held_us;          /* until how long after its start calls kept that step waiting */
     struct scenario_step_wait wait;
     struct scenario_forward forward;
     struct scenario_lesson lesson;
     json_t *requests; /* of the steps `write` and `read`, if they are paced; NULL: none */
     struct scenario_pace pace;
     bool here; /* the cluster is the user's, and may have had orders by hand */
+    /* A fault from before the run that keeps a process or a link out: "kill sub1"; or "". */
+    char unhealed[SCENARIO_TEXT_LEN];
     bool quiet;
     struct narrate *narrate; /* prints the fault's effects; the owner of this struct frees it */
     enum scenario_step_mark mark;

@@ -152,8 +152,9 @@ static uint32_t agents_at_work(struct operator_client *o,
     return at_work;
 }
 
-bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
-                          const struct cluster_status *s, char ret_why[CLUSTER_STATUS_WHY_LEN])
+enum call_traffic_left call_traffic_left(struct operator_client *o, const struct cluster *c,
+                                         const struct cluster_status *s,
+                                         char ret_why[CLUSTER_STATUS_WHY_LEN])
 {
     const struct topology *t = &c->topology;
     uint64_t outbox = 0;
@@ -180,5 +181,9 @@ bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
         snprintf(ret_why, CLUSTER_STATUS_WHY_LEN, "%llu %s for the controller",
                  (unsigned long long)outbox, plural_of(outbox, "record waits", "records wait"));
     }
-    return s->calls == 0 && at_work == 0 && lines == 0 && outbox == 0;
+
+    if (s->calls > 0 || at_work > 0 || lines > 0) {
+        return CALL_TRAFFIC_CALLS;
+    }
+    return outbox > 0 ? CALL_TRAFFIC_RECORDS : CALL_TRAFFIC_NOTHING;
 }

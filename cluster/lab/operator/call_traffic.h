@@ -16,11 +16,18 @@ MUST_CHECK uint64_t call_traffic_rest(struct operator_client *o, const struct cl
                                       uint32_t n, uint64_t told);
 /* Whether there are agents, and each is not ready at its own request. */
 bool call_traffic_all_rest(struct operator_client *o, const struct cluster_status *s);
-/* Whether the cluster status shows no call, no busy agent, no leg still to be logged and no record
- * still to be delivered. Otherwise `ret_why` names what remains. */
-MUST_CHECK bool call_traffic_is_over(struct operator_client *o, const struct cluster *c,
-                                     const struct cluster_status *s,
-                                     char ret_why[CLUSTER_STATUS_WHY_LEN]);
+
+enum call_traffic_left {
+    CALL_TRAFFIC_NOTHING,
+    CALL_TRAFFIC_RECORDS, /* only records that are still to be delivered */
+    CALL_TRAFFIC_CALLS    /* a call, a busy agent, or a leg that is still to be logged */
+};
+
+/* What the cluster status shows of the traffic. Unless that is nothing, `ret_why` names it. */
+MUST_CHECK enum call_traffic_left call_traffic_left(struct operator_client *o,
+                                                    const struct cluster *c,
+                                                    const struct cluster_status *s,
+                                                    char ret_why[CLUSTER_STATUS_WHY_LEN]);
 /* Make the active PG sides end the calls and wrap-ups of the agents that foreign CTI clients drive.
  * One call does one step for each. Returns how many such agents were still at work. */
 uint32_t call_traffic_dismiss(struct operator_client *o, const struct cluster *c,
