@@ -13,6 +13,8 @@
     "the change of %s is not committed; it needs a leader that reaches a majority of the old " \
     "voters, and of the new ones"
 
+#define NEW_SERVER "; to add a new server, name one that `servers` and `logs` leave out"
+
 static const char *subject_name(const struct scenario_step_state *st)
 {
     return topology_name(&st->cluster->topology, st->subject);
@@ -44,7 +46,8 @@ int scenario_members_add(struct scenario_step_state *st)
 {
     TRY(scenario_order_aim(st));
     if (subject_is(st) != MEMBERSHIP_SPARE) {
-        return outcome_error(OUTCOME_NO, NULL, "%s is a member already", subject_name(st));
+        return outcome_error(OUTCOME_NO, NULL, "%s is a member already%s", subject_name(st),
+                             scenario_is_exercise(st->scenario) ? NEW_SERVER : "");
     }
 
     return begin(st, MEMBERSHIP_VOTER, true);

@@ -177,7 +177,7 @@ def has_refused(case: Case, step: Step, name: str, reason: str, detail: str | No
 
 # -- The members. --
 
-@result("add", rf"left out: ({NAME}) is a member already")
+@result("add", rf"left out: ({NAME}) is a member already; to add a new server, name one that `servers` and `logs` leave out")
 def is_member(case: Case, step: Step, name: str) -> object:
     return has_membership(case, step, name, "voter") or has_membership(case, step, name, "standby")
 
