@@ -19,6 +19,7 @@ rehome_library(judgement
         words/ending_programs.c
         words/ending_raft.c
         words/ending_reason.c
+        words/ending_tiles.c
         words/short_timers.c
         words/summary.c
         words/summary_load.c

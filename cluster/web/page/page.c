@@ -85,3 +85,21 @@ void page_printf(FILE *f, const char *format, ...)
 
     page_text(f, text);
 }
+
+void page_prose(FILE *f, const char *text)
+{
+    for (;;) {
+        const char *opening = strchr(text, '`');
+        const char *closing = opening != NULL ? strchr(opening + 1, '`') : NULL;
+        if (closing == NULL) {
+            page_text(f, text);
+            return;
+        }
+
+        page_printf(f, "%.*s", (int)(opening - text), text);
+        fputs("<code>", f);
+        page_printf(f, "%.*s", (int)(closing - opening - 1), opening + 1);
+        fputs("</code>", f);
+        text = closing + 1;
+    }
+}

@@ -8,6 +8,8 @@
 
 /* Text with & < > " ' escaped; control characters below 0x20 are left out. */
 void page_text(FILE *f, const char *text);
+/* The same for a message of ours, in which `commands` stand between backticks. */
+void page_prose(FILE *f, const char *text);
 /* Write a fragment of an embedded HTML file: the lines from `<!-- name -->`, which must exist, to
  * the next blank line. Each $1 to $9 is replaced by that value, escaped. A line break between two
  * tags is dropped, and any other becomes a space. */

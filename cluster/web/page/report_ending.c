@@ -25,7 +25,12 @@ static void put_reason(FILE *f, const json_t *reason)
                 " --run .</code> in the folder of the run");
     fputs(".</p>", f);
 
-    put_between(f, "<p>Next: ", json_text_at(reason, "advice"), "</p>");
+    const char *advice = json_text_at(reason, "advice");
+    if (advice[0] != '\0') {
+        fputs("<p>Next: ", f);
+        page_prose(f, advice);
+        fputs("</p>", f);
+    }
     fputs("</div>", f);
 }
 
@@ -55,7 +60,7 @@ static void put_raft(FILE *f, const json_t *parts)
             fprintf(f, "<tr%s><td class=id>", label[0] == '\0' ? " class=caused" : "");
             page_text(f, label);
             fputs("</td><td>", f);
-            page_text(f, json_text_at(json_array_get(rows, k), "text"));
+            page_prose(f, json_text_at(json_array_get(rows, k), "text"));
             fputs("</td></tr>", f);
         }
         fputs("</table></section>", f);
@@ -80,7 +85,7 @@ bool report_ending_write(FILE *f, const struct judged *j)
     const json_t *lesson = json_object_get(ending, "lesson");
     const json_t *raft = json_object_get(ending, "raft");
     const char *word = check_verdict_text(j->verdict);
-    const bool has_tiles = lesson == NULL && raft == NULL && j->figures.effects.faults_n > 0;
+    const bool has_tiles = json_array_size(json_object_get(ending, "tiles")) > 0;
 
     fprintf(f, "<section class=\"banner %s\"><div class=word>%s</div><div class=ending>", word,
             word);

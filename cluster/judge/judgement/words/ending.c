@@ -6,6 +6,7 @@
 #include "cluster/judge/judgement/words/ending_programs.h"
 #include "cluster/judge/judgement/words/ending_raft.h"
 #include "cluster/judge/judgement/words/ending_reason.h"
+#include "cluster/judge/judgement/words/ending_tiles.h"
 #include "cluster/judge/judgement/words/summary.h"
 #include "cluster/judge/text/json_text.h"
 #include "node/base/memory.h"
@@ -202,6 +203,14 @@ static json_t *never_json(const struct judged *j, const json_t *ending)
                                 j->run.trimmed != NULL);
 }
 
+/* A lesson or an exercise tells its own story, and without a fault there is no cost. */
+static json_t *tiles_json(const struct judged *j, const json_t *ending)
+{
+    const bool has_story =
+        json_object_get(ending, "lesson") != NULL || json_object_get(ending, "raft") != NULL;
+    return has_story || j->figures.effects.faults_n == 0 ? json_array() : ending_tiles_json(j);
+}
+
 bool ending_tells_never(const char *scenario)
 {
     return strcmp(scenario, "chaos") == 0;
@@ -220,6 +229,7 @@ json_t *ending_json(const struct judged *j)
     json_object_set_new(ending, "raft",
                         ending_raft_json(&j->figures, j->steps, j->results, j->results_n));
     json_object_set_new(ending, "lesson", ending_lesson_json(j));
+    json_object_set_new(ending, "tiles", tiles_json(j, ending));
     json_object_set_new(ending, "never", never_json(j, ending));
     add_checks(j, ending);
     return ending;

@@ -7,6 +7,7 @@
  *     "cost"       what the faults cost (summary.h)
  *     "brief"      the same without the figures, for a view that has "lines" or tiles
  *     "lines"      those figures (ending_lines.h)
+ *     "tiles"      the same for a page (ending_tiles.h); may be empty
  *     "raft"       only of a cluster that has only Raft: what happened there (ending_raft.h)
  *     "never"      what the run did not exercise; may be "", as it is for a lesson
  *     "checks"     all checks in one line; "passed" and "counted" are its first two numbers
