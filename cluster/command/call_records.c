@@ -17,6 +17,8 @@
 
 #define TABLE   "Termination_Call_Detail"
 #define BUSY_MS 2000
+/* Each story that is being read sees every event of that time, and has a table of all devices. */
+#define STORIES_AT_ONCE 300
 
 #define LAST_ROWS(from, once)                                        \
     "SELECT * FROM (SELECT * FROM " from " WHERE WallUs <= ?1 " once \
@@ -164,6 +166,13 @@ static void row_text(const json_t *row, char *ret, size_t size)
     }
 }
 
+static void add_row(struct story *story, const json_t *row)
+{
+    char text[STORY_TEXT_LEN];
+    row_text(row, text, sizeof text);
+    story_row(story, call_records_number(row, "RecoveryKey"), text);
+}
+
 /* Remove the rows of other calls, and add the remaining rows to the story. */
 static void keep_rows(json_t *rows, struct story *story)
 {
@@ -175,9 +184,7 @@ static void keep_rows(json_t *rows, struct story *story)
     }
 
     for (size_t i = 0; i < json_array_size(rows); i++) {
-        char text[STORY_TEXT_LEN];
-        row_text(json_array_get(rows, i), text, sizeof text);
-        story_row(story, call_records_number(json_array_get(rows, i), "RecoveryKey"), text);
+        add_row(story, json_array_get(rows, i));
     }
 }
 
@@ -269,37 +276,53 @@ json_t *call_records_story_json(const struct topology *t, struct story *story)
     return sentences.all;
 }
 
+/* `row_calls` has the call of each of the rows. */
+static void tell_stories(const struct view *s, const struct call_id *calls, size_t n,
+                         const json_t *rows, const struct call_id *row_calls, json_t *told)
+{
+    struct story *stories[STORIES_AT_ONCE];
+    cluster_view_stories(s, calls, n, stories);
+
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < json_array_size(rows) && call_id_some(calls[i]); k++) {
+            if (story_has(stories[i], row_calls[k])) {
+                add_row(stories[i], json_array_get(rows, k));
+            }
+        }
+        json_array_append_new(told, call_records_story_json(&s->cluster.topology, stories[i]));
+        story_free(&stories[i]);
+    }
+}
+
 json_t *call_records_stories_json(const struct view *s, json_t *rows)
 {
     json_t *all = json_object();
+    struct call_id *row_calls = memory_new(json_array_size(rows) + 1, sizeof *row_calls);
     struct call_id *calls = memory_new(json_array_size(rows) + 1, sizeof *calls);
     size_t n = 0;
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const json_t *row = json_array_get(rows, i);
         const char *call = call_records_word(row, "CallReferenceID");
+        row_calls[i] = call_records_call(row);
         if (json_object_get(all, call) == NULL) {
             json_object_set_new(all, call, json_null());
-            calls[n++] = call_records_call(row);
+            calls[n++] = row_calls[i];
         }
     }
 
-    struct story **stories = memory_new(n + 1, sizeof(struct story *));
-    cluster_view_stories(s, calls, n, stories);
+    json_t *told = json_array();
+    for (size_t i = 0; i < n; i += STORIES_AT_ONCE) {
+        tell_stories(s, calls + i, min(n - i, (size_t)STORIES_AT_ONCE), rows, row_calls, told);
+    }
 
     /* An object keeps its keys in the order in which they were set. */
     void *place = json_object_iter(all);
     for (size_t i = 0; i < n; i++, place = json_object_iter_next(all, place)) {
-        json_t *own_rows = json_copy(rows);
-        if (call_id_some(calls[i])) {
-            keep_rows(own_rows, stories[i]);
-        }
-        json_object_iter_set_new(all, place,
-                                 call_records_story_json(&s->cluster.topology, stories[i]));
-        story_free(&stories[i]);
-        json_decref(own_rows);
+        json_object_iter_set(all, place, json_array_get(told, i));
     }
 
-    free(stories);
+    json_decref(told);
     free(calls);
+    free(row_calls);
     return all;
 }

@@ -17,7 +17,8 @@
 #define LONGEST_US      INT64_C(300000000) /* that one file holds */
 #define BEFORE_FAULT_US 2000000
 #define BEYOND_US       (5000000 + RAFT_TRAFFIC_FLIGHT_US) /* as far as the last messages reach */
-#define RECORDS_MAX     300 /* the newest, with the stories of their calls */
+#define RECORDS_MAX     3000 /* the newest, with the stories of their calls */
+#define RECORDS_LISTED  100  /* the page lists so many until its moment */
 
 static int check_reading(const char *path, enum err err)
 {
@@ -138,7 +139,8 @@ static void hide_programs(json_t *verdict)
 /* Only these keys are copied, because others hold paths of this machine. */
 static json_t *verdict_of(const json_t *verdict)
 {
-    static const char *const keys[] = {"scenario", "verdict", "summary", "checks", "ending"};
+    static const char *const keys[] = {"scenario", "site",   "verdict",
+                                       "summary",  "checks", "ending"};
     json_t *part = json_object();
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         json_object_set_new(part, keys[i], json_deep_copy(json_object_get(verdict, keys[i])));
@@ -148,16 +150,31 @@ static json_t *verdict_of(const json_t *verdict)
     return part;
 }
 
+/* Drop the records that the page lists at no moment of the window. */
+static void drop_unlisted(json_t *rows, int64_t from_wall_us)
+{
+    while (json_array_size(rows) > RECORDS_LISTED &&
+           call_records_number(json_array_get(rows, RECORDS_LISTED), "WallUs") <= from_wall_us) {
+        json_array_remove(rows, 0);
+    }
+}
+
 static int add_calls(const struct view *s, const json_t *verdict, const struct replay_file *r)
 {
     const int64_t offset_us = r->playback->head.dashboard->site.wall_offset_us;
-    const struct call_records_range range = {r->until_us + offset_us, RECORDS_MAX};
+    const struct call_records_range range = {r->until_us + offset_us, RECORDS_MAX + 1};
     json_t *rows = json_array();
     json_object_set_new(r->calls, "rows", rows);
-    json_object_set_new(r->calls, "most", json_integer(RECORDS_MAX));
     if (s->past->outline->history.rows_known) {
         TRY(call_records_of_run(s, range, rows, NULL));
     }
+
+    const bool is_cut = json_array_size(rows) > RECORDS_MAX;
+    json_object_set_new(r->calls, "cut", json_boolean(is_cut));
+    if (is_cut) {
+        json_array_remove(rows, 0);
+    }
+    drop_unlisted(rows, r->from_us + offset_us);
 
     json_object_set_new(r->calls, "stories", call_records_stories_json(s, rows));
     json_object_set_new(r->calls, "words",
@@ -201,6 +218,10 @@ static int add_run(FILE *out, const char *folder, const json_t *verdict,
                                  .playback = &run->playback,
                                  .verdict = verdict_of(verdict),
                                  .calls = json_object()};
+    if (listed_or_null == NULL) {
+        const char *name = strrchr(json_text_at(verdict, "run"), '/');
+        json_object_set_new(replay.verdict, "run", json_text_of(name != NULL ? name + 1 : NULL));
+    }
     const int code = add_opened(&view, window, verdict, &replay, out);
 
     if (listed_or_null != NULL) {

@@ -9,6 +9,7 @@
 #include "cluster/chaos/verdict/judge.h"
 #include "cluster/chaos/verdict/process_logs.h"
 #include "cluster/judge/judgement/recording.h"
+#include "cluster/judge/store/run_playing.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/breaking/degrade.h"
 #include "cluster/lab/breaking/faults.h"
@@ -279,18 +280,25 @@ static int start_companions(struct run *r)
     return companions_start(&r->companions);
 }
 
-static bool has_harmful_faults(const struct cluster *c)
+/* Note the faults that are in place before the run. */
+static void note_faults(const struct cluster *c, struct scenario_phases *p)
 {
     struct faults faults;
     (void)faults_read(c, &faults);
 
-    bool any = false;
     for (uint32_t i = 0; i < faults.n; i++) {
-        const struct fault_event fault = faults_describe(&faults.at[i]);
-        any = any || !fault_event_is_harmless(&c->topology, &fault, (struct proc_id){0});
+        const struct fault *f = &faults.at[i];
+        const struct fault_event fault = faults_describe(f);
+        p->leftover =
+            p->leftover || !fault_event_is_harmless(&c->topology, &fault, (struct proc_id){0});
+
+        if (fault_row(f->kind)->life != FAULT_LIFE_RUNS || faults_is_cut(f)) {
+            char text[FAULTS_TEXT_LEN];
+            faults_text(&c->topology, f, text);
+            snprintf(p->state.unhealed, sizeof p->state.unhealed, "%.190s", text);
+        }
     }
     faults_free(&faults);
-    return any;
 }
 
 static int run_phases(struct run *r)
@@ -306,7 +314,7 @@ static int run_phases(struct run *r)
         r->options->here && scenario_write_is_used(r->options->scenario);
     r->phases.quiet = r->options->quiet;
     r->phases.began_us = r->began_us;
-    r->phases.leftover = has_harmful_faults(&r->cluster);
+    note_faults(&r->cluster, &r->phases);
     r->live = (struct scenario_live){
         .cluster = &r->cluster, .client = r->client, .companions = &r->companions};
 
@@ -567,6 +575,22 @@ static int make_folder(struct run *r)
     return workdir_make_folder(r->folder);
 }
 
+/* Tell the live page that the run is under way, and by which command. */
+static int mark_playing(const struct run *r)
+{
+    const struct scenario_run_options *o = r->options;
+    json_t *words = o->word != NULL
+                        ? json_pack("[s, s, o]", "scenario", "run", json_text_of(o->word))
+                        : json_pack("[s]", "chaos");
+    if (o->here) {
+        json_array_append_new(words, json_string("--here"));
+    }
+
+    return run_playing_begin(r->folder, json_pack("{s:o, s:o, s:o}", "cluster",
+                                                  json_text_of(r->cluster.name), "scenario",
+                                                  json_text_of(o->scenario->name), "words", words));
+}
+
 int scenario_run(const struct workdir *h, const struct scenario_run_options *options,
                  json_t **ret_verdict)
 {
@@ -583,7 +607,9 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
     }
 
     int calls = OUTCOME_DONE;
+    int mark = -1;
     if (code == OUTCOME_DONE) {
+        mark = mark_playing(r);
         code = play(r);
         calls = start_traffic(r); /* also after an error */
         leftovers_forget(&r->cluster);
@@ -605,6 +631,7 @@ int scenario_run(const struct workdir *h, const struct scenario_run_options *opt
         recorded = false; /* without the result of a --judge, it would be judged a pass */
     }
 
+    run_playing_end(r->folder, mark);
     if (*ret_verdict != NULL && options->folder == NULL) {
         run_folder_point(h, r->folder);
     } else if (*ret_verdict == NULL && !recorded) {

@@ -342,6 +342,16 @@ static uint32_t count_missing(const struct site_state *s, enum site_kind kind, s
     return n;
 }
 
+static uint32_t count_talking_agents(const struct site_state *s)
+{
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < s->topology->agents_n; i++) {
+        const struct device_id phone = s->topology->agents[i].phone;
+        n += s->devices[phone.v].talks && !site_service_works(s, SITE_AGENTS, phone);
+    }
+    return n;
+}
+
 /* NULL: callers have service. */
 static const char *callers_missing(const struct site_state *s, struct causes *c)
 {
@@ -380,7 +390,7 @@ struct site_outage site_outage_of(const struct site_state *s)
     const uint32_t agents = count_missing(s, SITE_AGENTS, &c);
     const char *callers = callers_missing(s, &c);
 
-    struct site_outage o = {.recovers = c.recovers};
+    struct site_outage o = {.agents_talking = count_talking_agents(s), .recovers = c.recovers};
     if (c.n == 0) {
         return o;
     }

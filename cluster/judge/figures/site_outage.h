@@ -10,7 +10,8 @@ struct site_outage {
     /* "60 phones, 20 agents and all callers have no service (sub1 has no lease)". Empty if nobody
      * misses service (site_service_is_missed). */
     char text[SITE_OUTAGE_LEN];
-    bool recovers; /* one of the causes is a recovery that is under way */
+    uint32_t agents_talking; /* out of service, but in a call, so the text leaves them out */
+    bool recovers;           /* one of the causes is a recovery that is under way */
 };
 
 struct site_outage site_outage_of(const struct site_state *s);

@@ -4,6 +4,7 @@ rehome_library(store
         cases_json.c
         line.c
         promises.c
+        run_playing.c
         run_programs.c
         run_settings.c
         runfile.c

@@ -118,12 +118,15 @@ static void answer_session(const struct call *c)
         cannot_break = access_admit(s, &c->visitor, ACCESS_BREAK).why;
     }
 
+    json_t *playing = simulated ? NULL : run_list_playing(&c->api->run_list, s->cluster);
     http_json(c->request, 200,
-              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?, s:b, s:O?}", "cluster",
+              json_pack("{s:o, s:b, s:b, s:b, s:o, s:s?, s:b, s:O?, s:O?}", "cluster",
                         json_text_of(cluster), "cuts", s->cuts || simulated, "power",
                         s->power || simulated, "machines", s->machines, "power_hints",
                         settings_power_hints(s), "cannot_break", cannot_break, "simulated",
-                        simulated, "playing", jobs_playing(&c->api->jobs)));
+                        simulated, "playing", json_object_get(playing, "words"), "playing_run",
+                        json_object_get(playing, "run")));
+    json_decref(playing);
 }
 
 static void answer_site(const struct call *c)
@@ -171,7 +174,8 @@ static void answer_replication(const struct call *c)
     if (read_number(c, http_query(c->request, "from_us"), &from_us) &&
         read_number(c, http_query(c->request, "until_us"), &until_us)) {
         http_json(c->request, 200,
-                  timeline_replication(p->timeline, p->config.topology, from_us, until_us));
+                  timeline_replication(p->timeline, p->config.topology, from_us, until_us,
+                                       TIMELINE_SLICES));
     }
 }
 
@@ -252,6 +256,18 @@ static void answer_sim(const struct call *c)
 static void answer_runs(const struct call *c)
 {
     http_json(c->request, 200, run_list_list(&c->api->run_list));
+}
+
+static void answer_verdict(const struct call *c)
+{
+    const char *run = http_query(c->request, "run");
+    json_t *verdict = run != NULL ? run_list_verdict(&c->api->run_list, run) : NULL;
+    if (json_is_object(verdict)) {
+        http_json(c->request, 200, json_incref(verdict));
+    } else {
+        http_refuse(c->request, 404, "this run has no verdict; `rehome report RUN` judges it");
+    }
+    json_decref(verdict);
 }
 
 static void answer_report(const struct call *c)
@@ -395,6 +411,7 @@ static const struct api_route {
     {"GET", "/api/v1/frames", ACCESS_READ, OF_CLUSTER, answer_frames, NULL, NULL},
     {"GET", "/api/v1/events", ACCESS_READ, OF_CLUSTER, answer_events, NULL, NULL},
     {"GET", "/api/v1/runs", ACCESS_READ, OF_NOTHING, answer_runs, NULL, NULL},
+    {"GET", "/api/v1/verdict", ACCESS_READ, OF_NOTHING, answer_verdict, NULL, NULL},
     {"GET", "/api/v1/report", ACCESS_READ, OF_NOTHING, answer_report, NULL, NULL},
     {"POST", "/api/v1/commands", ACCESS_READ, OF_NOTHING, answer_command, NULL, NULL},
 };

@@ -261,6 +261,7 @@ json_t *frame_json_moment(const struct playback *t, const struct playback_cursor
     json_object_set_new(frame, "raft_news_cut",
                         is_cut(&at->dashboard->raft_news, t->config.shown_us));
     json_object_set_new(frame, "outage", json_text_of(outage.text));
+    json_object_set_new(frame, "agents_talking", json_integer(outage.agents_talking));
     json_object_update_new(frame,
                            json_pack("{s:i, s:I, s:I, s:I, s:I, s:n}", "schema", 1, "begin_us",
                                      (json_int_t)playback_begin_us(t), "read_us",

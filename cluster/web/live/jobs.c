@@ -4,7 +4,6 @@
 #include "node/base/memory.h"
 
 #include <stdlib.h>
-#include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -15,8 +14,7 @@ struct job {
     uv_process_t process;
     struct job **slot;
     struct http_request *request;
-    json_t *playing; /* the words of a scenario or chaos run; else NULL */
-    int out, err;    /* memfds for stdout and stderr */
+    int out, err; /* memfds for stdout and stderr */
 };
 
 static void on_closed(uv_handle_t *handle)
@@ -27,7 +25,6 @@ static void on_closed(uv_handle_t *handle)
 static void release(struct job *j)
 {
     *j->slot = NULL;
-    json_decref(j->playing);
     close(j->out);
     close(j->err);
     uv_close((uv_handle_t *)&j->process, on_closed);
@@ -110,12 +107,10 @@ void jobs_run(struct jobs *all, struct http_request *r, const struct access_comm
         return;
     }
 
-    const bool plays = command->need == ACCESS_BREAK && strstr(command->pattern, "--here") != NULL;
     struct job *j = *slot = memory_new(1, sizeof *j);
     *j = (struct job){.process.data = j,
                       .slot = slot,
                       .request = r,
-                      .playing = plays ? json_deep_copy(words) : NULL,
                       .out = memfd_create("out", MFD_CLOEXEC),
                       .err = memfd_create("err", MFD_CLOEXEC)};
 
@@ -125,16 +120,6 @@ void jobs_run(struct jobs *all, struct http_request *r, const struct access_comm
             "the program rehome cannot be started; if it was moved, start the cluster again");
         release(j);
     }
-}
-
-json_t *jobs_playing(const struct jobs *all)
-{
-    for (int i = 0; i < JOBS_MAX; i++) {
-        if (all->at[i] != NULL && all->at[i]->playing != NULL) {
-            return all->at[i]->playing;
-        }
-    }
-    return NULL;
 }
 
 void jobs_end(struct jobs *all)

@@ -19,9 +19,6 @@ struct jobs {
 
 void jobs_run(struct jobs *all, struct http_request *r, const struct access_command *command,
               const json_t *words);
-/* The words of the scenario or chaos run that a page has started and that still runs, or else
- * NULL. Borrowed. */
-json_t *jobs_playing(const struct jobs *all);
 /* Interrupt all jobs, and answer their requests. */
 void jobs_end(struct jobs *all);
 

@@ -17,6 +17,8 @@
 #define CALM_GRAIN_US 100000  /* between frames that differ only in calls */
 #define MOVE_GRAIN_US 4000    /* between frames while phones move */
 #define SLICE_US      5000    /* of the time bar */
+#define ZOOM          8       /* from one part of the replication's slices to the next */
+#define FINEST_US     4000    /* such slices suit the narrowest time bar, of one second */
 
 static const char head[] =
     "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n"
@@ -182,6 +184,24 @@ static enum err write_messages(FILE *out, const struct replay_file *r)
     return ERR_OK;
 }
 
+/* The server cuts its slices for the span of the time bar. A file cannot, so it has the whole window
+ * several times, each in finer slices. Returns the width of the slices of each part. */
+static json_t *write_replication(FILE *out, const struct replay_file *r)
+{
+    const struct playback *t = r->playback;
+    json_t *steps_us = json_array();
+    int64_t step_us = INT64_MAX;
+
+    for (int64_t most = TIMELINE_SLICES; step_us > FINEST_US; most *= ZOOM) {
+        json_t *part =
+            timeline_replication(t->timeline, t->config.topology, r->from_us, r->until_us, most);
+        step_us = json_integer_value(json_object_get(part, "step_us"));
+        write_part(out, r->name, "replication", json_array_size(steps_us), part);
+        json_array_append_new(steps_us, json_integer(step_us));
+    }
+    return steps_us;
+}
+
 enum err replay_file_add(FILE *out, const struct replay_file *r)
 {
     const struct playback *t = r->playback;
@@ -191,9 +211,7 @@ enum err replay_file_add(FILE *out, const struct replay_file *r)
     json_t *index = json_pack("{s:I, s:I, s:i, s:o, s:o, s:O}", "from_us", (json_int_t)r->from_us,
                               "until_us", (json_int_t)r->until_us, "messages_us", MESSAGES_US,
                               "site", frame_json_run(t), "course", timeline, "verdict", r->verdict);
-    json_object_set_new(
-        index, "replication",
-        timeline_replication(t->timeline, t->config.topology, r->from_us, r->until_us));
+    json_object_set_new(index, "replication_us", write_replication(out, r));
 
     const enum err err = write_frames(out, r, index);
     write_part(out, r->name, "index", 0, index);

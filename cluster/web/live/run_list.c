@@ -2,6 +2,7 @@
 
 #include "cluster/judge/judgement/recording.h"
 #include "cluster/judge/pieces/load.h"
+#include "cluster/judge/store/run_playing.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/web/live/access.h"
 #include "node/base/memory.h"
@@ -33,15 +34,26 @@ static int is_run(const struct dirent *entry)
     return access_is_run(entry->d_name);
 }
 
+json_t *run_list_verdict(const struct run_list *s, const char *run)
+{
+    char path[PATH_MAX];
+    return run_list_path(s, run, RECORDING_VERDICT, path) ? json_load_file(path, 0, NULL) : NULL;
+}
+
+static json_t *playing_of(const struct run_list *s, const char *run)
+{
+    char folder[PATH_MAX];
+    return run_list_path(s, run, ".", folder) ? run_playing_read(folder) : NULL;
+}
+
 static void add_run(const struct run_list *s, const char *name, json_t *runs)
 {
     static const char *const keys[] = {"scenario", "site",   "verdict",
                                        "summary",  "ending", "timings"};
-    char path[PATH_MAX];
-    json_t *verdict = NULL;
-    if (run_list_path(s, name, RECORDING_VERDICT, path)) {
-        verdict = json_load_file(path, 0, NULL);
-    }
+
+    /* In this order, a run that ends meanwhile has its verdict. */
+    json_t *playing = playing_of(s, name);
+    json_t *verdict = playing == NULL ? run_list_verdict(s, name) : NULL;
 
     json_t *run = json_pack("{s:o}", "run", json_text_of(name));
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
@@ -55,27 +67,62 @@ static void add_run(const struct run_list *s, const char *name, json_t *runs)
                         json_object_get(json_array_get(faults, 0), "timings"));
     }
 
+    if (playing != NULL) {
+        json_object_set(run, "scenario", json_object_get(playing, "scenario"));
+        json_object_set_new(run, "running", json_true());
+    }
+
     json_array_append_new(runs, run);
+    json_decref(playing);
     json_decref(verdict);
 }
 
-json_t *run_list_list(const struct run_list *s)
+/* Let `add` take each of the newest runs, the newest first. Returns the number of all runs. */
+static int add_newest(const struct run_list *s,
+                      void (*add)(const struct run_list *s, const char *name, json_t *runs),
+                      json_t *runs)
 {
     char path[PATH_MAX];
     struct dirent **entries = NULL;
-    json_t *runs = json_array();
 
     snprintf(path, sizeof path, "%s/runs", s->workdir);
     const int n = scandir(path, &entries, is_run, alphasort);
     for (int i = n - 1; i >= 0; i--) {
         if (n - i <= RUN_LIST_LIST_MAX) {
-            add_run(s, entries[i]->d_name, runs);
+            add(s, entries[i]->d_name, runs);
         }
         free(entries[i]);
     }
 
     free(entries);
-    return json_pack("{s:i, s:o}", "total", max(n, 0), "runs", runs);
+    return max(n, 0);
+}
+
+json_t *run_list_list(const struct run_list *s)
+{
+    json_t *runs = json_array();
+    const int total = add_newest(s, add_run, runs);
+    return json_pack("{s:i, s:o}", "total", total, "runs", runs);
+}
+
+/* A cluster plays one run at a time, so its name is the key. */
+static void add_playing(const struct run_list *s, const char *name, json_t *by_cluster)
+{
+    json_t *playing = playing_of(s, name);
+    if (playing != NULL) {
+        json_object_set_new(playing, "run", json_text_of(name));
+        json_object_set_new(by_cluster, json_text_at(playing, "cluster"), playing);
+    }
+}
+
+json_t *run_list_playing(const struct run_list *s, const char *cluster)
+{
+    json_t *by_cluster = json_object();
+    (void)add_newest(s, add_playing, by_cluster);
+
+    json_t *playing = json_incref(json_object_get(by_cluster, cluster));
+    json_decref(by_cluster);
+    return playing;
 }
 
 void run_list_close(struct run_list_run **run)

@@ -28,6 +28,11 @@ struct run_list {
 
 void run_list_deinit(struct run_list *s);
 json_t *run_list_list(const struct run_list *s);
+/* The `run` that is being played in a cluster, and the `words` of its command, as a new object;
+ * NULL: there is none. */
+json_t *run_list_playing(const struct run_list *s, const char *cluster);
+/* The stored verdict of a run, as a new object; NULL: it has none. */
+json_t *run_list_verdict(const struct run_list *s, const char *run);
 /* false: no run can have that name. */
 bool run_list_path(const struct run_list *s, const char *run, const char *file, char ret[PATH_MAX]);
 /* Valid until the next call. Errors as runfile_open_read_only, and ERR_UNKNOWN. */

@@ -265,11 +265,11 @@ static json_t *load_json(const struct throughput *t, int64_t from_us, int64_t un
 }
 
 json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,
-                             int64_t until_us)
+                             int64_t until_us, int64_t most)
 {
     /* Slices lie on a fixed grid, so that a chart does not flicker while its span moves. */
     int64_t step_us = 1000;
-    while (step_us < (until_us - from_us) / TIMELINE_SLICES) {
+    while (step_us < (until_us - from_us) / most) {
         step_us *= 2;
     }
 

@@ -26,9 +26,9 @@ uint64_t timeline_version(const struct timeline *c);
  * divided into that many slices. */
 json_t *timeline_json(const struct timeline *c, const struct topology *t, int64_t shown_us,
                       int64_t from_us, int64_t until_us, int64_t slices);
-/* Commit latency and lag in about TIMELINE_SLICES slices, without those in which nothing happened.
+/* Commit latency and lag in about `most` slices, without those in which nothing happened.
  * They do not count for the version. */
 json_t *timeline_replication(const struct timeline *c, const struct topology *t, int64_t from_us,
-                             int64_t until_us);
+                             int64_t until_us, int64_t most);
 
 #endif

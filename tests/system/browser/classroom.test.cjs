@@ -491,6 +491,7 @@ test("the verdict tells the outage of a phone that was registering when its serv
       await sees("Registered, after");
 
       await page.getByRole("link", { name: "Verdict" }).first().click();
+      await page.getByText("Summary in words").click();
       await sees(/1 phone was out of service for \d+ ms/);
     },
     STILL,

@@ -15,7 +15,8 @@ exports.visit = async (url, play, browsing = {}) => {
   const executablePath = process.env.CHROMIUM ?? execFileSync("which", ["chromium"], { encoding: "utf8" }).trim();
   const browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
   try {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, ...browsing });
+    const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, ...browsing });
+    const page = await context.newPage();
     const errors = [];
     page.on("pageerror", (error) => errors.push(error.stack));
     page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && errors.push(message.text()));
@@ -56,8 +57,8 @@ function makeHome() {
 }
 exports.makeHome = makeHome;
 
-/** As visit, for the page of `rehome open --sim WORDS`. */
-exports.classroom = async (words, play, browsing = {}) => {
+/** As visit, for the page of `rehome open --sim WORDS`. `browsing` may name another `visit`, as that of firefox.cjs. */
+exports.classroom = async (words, play, { visit = exports.visit, ...browsing } = {}) => {
   const { home, env, rehome } = makeHome();
   const all = ["open", "--sim", "--print", "--listen", "0", ...(typeof words === "function" ? words(home) : words)];
   const server = spawn(program, all, { env, stdio: ["ignore", "pipe", "ignore"] });
@@ -65,7 +66,7 @@ exports.classroom = async (words, play, browsing = {}) => {
   try {
     const { value: url } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
     if (!url) throw new Error(`rehome ${all.join(" ")} printed no address`);
-    await exports.visit(url, (tools) => play({ ...tools, home, rehome, server }), browsing);
+    await visit(url, (tools) => play({ ...tools, home, rehome, server }), browsing);
   } finally {
     server.kill("SIGCONT"); // a test may have stopped it
     server.kill();
@@ -74,12 +75,12 @@ exports.classroom = async (words, play, browsing = {}) => {
   }
 };
 
-/** As visit, for the page of a new cluster. */
-exports.stage = async (up, play, browsing = {}) => {
-  const { home, rehome } = makeHome();
+/** The same for the page of a new cluster. */
+exports.stage = async (up, play, { visit = exports.visit, ...browsing } = {}) => {
+  const { home, env, rehome } = makeHome();
   try {
     const url = rehome("up", "--listen", "0", ...(typeof up === "function" ? up(home) : up)).page;
-    await exports.visit(url, (tools) => play({ ...tools, home, rehome }), browsing);
+    await visit(url, (tools) => play({ ...tools, home, env, rehome }), browsing);
   } finally {
     rehome("down", "--destroy", "--no-report");
     rmSync(home, { recursive: true });

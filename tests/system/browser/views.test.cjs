@@ -276,7 +276,7 @@ test("a SIP phone is no failure while it is absent, and its messages are arrows 
 
 test("the file that `rehome open` gives a browser leads to the page, which shows nothing without its token", () =>
   stage(SMALL, async ({ page, url, home, sees }) => {
-    await page.evaluate(() => sessionStorage.clear());
+    await page.evaluate(() => localStorage.clear());
     await page.goto("about:blank");
     await page.goto(url.split("#")[0]);
     await sees("needs the page's token");

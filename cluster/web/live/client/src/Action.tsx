@@ -1,16 +1,15 @@
 // A button that runs a command, a button that copies the command, and the notice of its result. In a
 // simulation the button plays the same as a step of a scenario.
 import { signal } from "@preact/signals";
-import { get, reason, rehome, session } from "./api";
-import { Told } from "./Ending";
+import { reason, rehome, session } from "./api";
+import { nameOf, RunName, Told } from "./Ending";
 import { notice } from "./notice";
 import { Prose } from "./Prose";
 import type { Playback } from "./playback";
+import { playsOwn, showVerdict } from "./playing";
 import { link, route } from "./route";
 import { act, stepOf } from "./simulation";
-import type { Run, Session } from "./types";
-
-const POLL_MS = 1000;
+import type { Run } from "./types";
 
 /** Counts the commands that have ended. */
 export const commandsDone = signal(0);
@@ -21,27 +20,21 @@ const typed = (words: string[]) =>
     ...words.filter((word) => word !== "--no-wait").map((word) => (word.includes(" ") ? `'${word}'` : word)),
   ].join(" ");
 
-async function run(words: string[], result = rehome<Partial<Run> | null | undefined>(...words)) {
+async function run(words: string[]) {
+  const plays = words.includes("--here") && !playsOwn.peek();
+  if (plays) playsOwn.value = true;
+
   notice.value = { text: `Running ${typed(words)} …`, tone: "neutral" };
   try {
-    const { verdict, ending, run } = (await result) ?? {};
-    notice.value = verdict ? { text: `Verdict: ${verdict}.`, ending, tone: verdict, run: run?.split("/").pop() } : null;
+    const result = await rehome<Partial<Run> | null>(...words);
+    if (result?.verdict) showVerdict({ ...result, run: nameOf(result.run) ?? "" });
+    else notice.value = null;
   } catch (error) {
     notice.value = { text: reason(error), tone: "fail" };
   }
-  commandsDone.value++;
-}
 
-/** Follows a run that began before this page was loaded. Its answer went to that earlier page. */
-export function awaitPlaying(words: string[]) {
-  const lastJudged = async () => (await get<{ runs: Run[] }>("runs")).runs.find((one) => one.verdict);
-  const result = async () => {
-    const before = await lastJudged();
-    while ((await get<Session>("session")).playing) await new Promise((wake) => setTimeout(wake, POLL_MS));
-    const after = await lastJudged();
-    return after?.run === before?.run ? null : after;
-  };
-  run(words, result());
+  if (plays) playsOwn.value = false;
+  commandsDone.value++;
 }
 
 async function copy(words: string[]) {
@@ -110,14 +103,19 @@ export function Action({ playback, label, words, lacks, before }: Props) {
 }
 
 export function Notice() {
-  const now = notice.value;
+  const judged = notice.value?.judged;
+  const { run, view } = route.value;
+  // A verdict must not stand above another run, and the view Verdict has it already.
+  const isElsewhere = judged && run && (run !== judged.run || view === "verdict" || view === "compare");
+  const now = isElsewhere ? null : notice.value;
   return (
     <output>
       {now && (
         <div class={`notice ${now.tone}`}>
           <div>
-            <Prose text={now.text} /> {now.run && <a href={link({ run: now.run })}>Open the run</a>}
-            {now.ending && <Told ending={now.ending} run={now.run} />}
+            <Prose text={now.text} /> {judged && <RunName {...judged} />}{" "}
+            {judged && !run && <a href={link({ run: judged.run })}>Open the run</a>}
+            {judged?.ending && <Told ending={judged.ending} run={judged.run} />}
           </div>
           <button
             type="button"

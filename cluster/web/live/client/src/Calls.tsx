@@ -29,6 +29,10 @@ const CLASSES = {
   unexplained: "fail",
 };
 
+const LACKS_OLDER =
+  "This file has no room for the earlier records of the run. `rehome open RUN` shows them all, and " +
+  "`rehome report RUN --replay --fault 1` writes a file with those around the first fault.";
+
 function Ledger({ of, round, explain }: { of: string[]; round: number; explain: Explain }) {
   const { value, error } = useAnswer(`${round}`, () => rehome<{ ledger: Row }>("tcd", "--tail", "1", "--check", ...of));
   if (!value)
@@ -117,7 +121,7 @@ function Records({
     words?.findLast((one) => one.word === word && one.kind === kind)?.text?.replace("of a record: ", "");
   const { value, error } = useAnswer(
     until,
-    () => rehome<{ rows: Row[] }>("tcd", "--tail", "100", "--before", until, ...of),
+    () => rehome<{ rows: Row[]; lacks_older?: boolean }>("tcd", "--tail", "100", "--before", until, ...of),
     200,
   );
   const shown = shownRows.get(playback);
@@ -139,13 +143,11 @@ function Records({
             </button>
           )}
         </h2>
-        {value?.rows.length ? (
-          <Rows rows={value.rows} call={call} explain={explain} />
-        ) : (
-          <p class="soft">
-            <Prose text={error ?? (value && "There is no record yet.")} />
-          </p>
-        )}
+        {!!value?.rows.length && <Rows rows={value.rows} call={call} explain={explain} />}
+        <p class="soft">
+          <Prose text={error ?? (value?.lacks_older ? LACKS_OLDER : undefined)} />
+          {value?.rows.length === 0 && !value.lacks_older && "There is no record yet."}
+        </p>
       </section>
       <section class="one-call">
         <h2>
@@ -189,17 +191,25 @@ function Unsaved({ playback }: { playback: Playback }) {
   );
 }
 
+function NoRecords() {
+  return (
+    <section>
+      <h2>This site keeps no call records</h2>
+      <p>
+        A contact centre writes them, and this site has none: its phones only call each other. The site <b>small</b> has
+        one.
+      </p>
+    </section>
+  );
+}
+
 /** The list is not refreshed during playback, so that it can be read and clicked. */
 export function Calls({ playback, site, frame }: FrameProps & { playback: Playback }) {
   const [round, setRound] = useState(0);
   const runs = playback.playing.value || (playback.at.value === null && !playback.recorded);
-  return useMemo(
-    () =>
-      playback.simulated ? (
-        <Unsaved playback={playback} />
-      ) : (
-        <Records playback={playback} site={site} frame={frame} round={round} refresh={() => setRound(round + 1)} />
-      ),
-    [round, runs || frame.at_us],
-  );
+  return useMemo(() => {
+    if (!site.processes.some((process) => process.kind === "pg")) return <NoRecords />;
+    if (playback.simulated) return <Unsaved playback={playback} />;
+    return <Records playback={playback} site={site} frame={frame} round={round} refresh={() => setRound(round + 1)} />;
+  }, [round, runs || frame.at_us]);
 }

@@ -2,7 +2,7 @@
 // visible.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Key } from "./Key";
-import { ABSENT, countOn, inCall, isAbsent, nodeOf } from "./phones";
+import { ABSENT, countOn, inCall, isAbsent, nodeOf, PRESERVED } from "./phones";
 import type { FrameProps, Site } from "./types";
 import { colourName, colourOf, count, number } from "./words";
 
@@ -168,6 +168,7 @@ export function Carpet(frameProps: FrameProps) {
   }, [site]);
   useLayoutEffect(() => painter.current?.show(frame.phones), [site, frame.phones]);
   const absent = frame.phones.split(ABSENT).length - 1;
+  const talking = frame.phones.split(PRESERVED).length - 1;
   const lost = frame.processes.reduce((n, p) => n - (p.serves ? p.phones : 0), frame.phones.length - absent);
   return (
     <div class="carpet">
@@ -185,7 +186,7 @@ export function Carpet(frameProps: FrameProps) {
         {lost > 0 && (
           <span>
             <i class="lost" />
-            <b>{number(lost)}</b> without a server
+            <b>{number(lost)}</b> without a server{talking > 0 && `, ${number(talking)} of them in a call`}
           </span>
         )}
         {absent > 0 && <span>{count(absent, "SIP phone")} not registered</span>}

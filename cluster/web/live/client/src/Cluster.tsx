@@ -2,7 +2,7 @@
 // latest events.
 import { signal } from "@preact/signals";
 import { Action, whyNot } from "./Action";
-import { isAway, isLate, powerHint } from "./api";
+import { isLate, isRestarted, powerHint } from "./api";
 import { Carpet } from "./Carpet";
 import { Diagram } from "./Diagram";
 import { News } from "./News";
@@ -29,13 +29,20 @@ function titleOf(frame: Frame, all: Census, live: boolean): [tone: string, title
   return [frame.outage ? "inconclusive" : "pass", "All servers are up"];
 }
 
+/** The outage leaves out whoever is in a call. With them, it agrees with the counts of the phones and the agents. */
+function finishing(frame: Frame, all: Census): string {
+  const more = frame.outage ? "more " : "";
+  const agents = frame.agents_talking ? ` and ${count(frame.agents_talking, `${more}agent`)}` : "";
+  return `${count(all.talking, `${more}phone`)}${agents} can only finish the current call.`;
+}
+
 function storyOf({ site, frame }: FrameProps, all: Census): string {
   const parts = [...all.guests].map(
     ([node, n]) => `${site.processes[node]?.name} has taken over ${count(n, "phone")}.`,
   );
   // Phones at a branch router are not in the outage, and have no server either.
   if (all.idle > 0 && !frame.outage) parts.push(`${count(all.idle, "phone")} cannot reach a server.`);
-  if (all.talking > 0) parts.push(`${count(all.talking, "phone")} can only finish the current call.`);
+  if (all.talking > 0) parts.push(finishing(frame, all));
   if (parts.length === 0 && !frame.outage) return "Every registered phone is with its home server.";
   return parts.join(" ");
 }
@@ -111,10 +118,11 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
 
 /** `rehome down` ends the page's server too, so the last frame shows a shutdown half done. */
 function Unreachable({ frame, playback }: { frame: Frame; playback: Playback }) {
-  const gone = playback.simulated ? "The simulation has ended" : "The cluster is shut down, or out of reach";
-  const headline = isAway(playback.trouble.value) ? gone : "This page has had no news for some seconds";
+  const fate = isRestarted(playback.trouble.value) ? "was restarted" : "is shut down, or out of reach";
+  const gone = playback.simulated ? "The simulation has ended" : `The cluster ${fate}`;
+  const headline = playback.isCutOff ? gone : "This page has had no news for some seconds";
   return (
-    <div class="summary">
+    <div class="summary outdated">
       <div class="headline neutral">
         <div>
           <h1>{headline}</h1>
@@ -128,7 +136,7 @@ function Unreachable({ frame, playback }: { frame: Frame; playback: Playback }) 
 
 export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Playback }) {
   const all = census(frameProps);
-  const unreachable = !playback.recorded && [isAway, isLate].some((is) => is(playback.trouble.value));
+  const unreachable = playback.isCutOff || (!playback.recorded && isLate(playback.trouble.value));
   const choose = (name: string) => {
     chosen.value = chosen.value === name ? "" : name;
   };

@@ -1,13 +1,17 @@
 // Earlier runs with their verdicts, and the start of a new one in the running cluster.
+import { useComputed } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { Action, commandsDone, whyNot } from "./Action";
 import { address, get, rehome, session, useAnswer } from "./api";
 import { Told } from "./Ending";
 import { Prose } from "./Prose";
+import type { Playback } from "./playback";
+import { playing, playsOwn } from "./playing";
 import { link } from "./route";
 import type { Run } from "./types";
 
-export const useRuns = () => useAnswer(`${commandsDone.value}`, () => get<{ total: number; runs: Run[] }>("runs"));
+export const useRuns = () =>
+  useAnswer(`${commandsDone.value} ${playing.value}`, () => get<{ total: number; runs: Run[] }>("runs"));
 /** A run's name begins with its date. */
 export const dateOf = (run: string) => run.replace(/^(\d{4})(\d\d)(\d\d)T(\d\d)(\d\d)(\d\d).*/, "$1-$2-$3 $4:$5:$6");
 
@@ -25,7 +29,20 @@ function lackOf({ backends, does_not_apply }: Listed): string | false {
   return !backends.includes("local") && !session.value?.cuts && "needs rehome up --backend netns";
 }
 
-function Start({ watch }: { watch: () => void }) {
+const sentence = (clause: string) => `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
+
+interface Props {
+  /** Of the running cluster, or of the recorded run from which the user has come. */
+  playback: Playback | null;
+  watch: () => void;
+}
+
+function Start({ playback, watch }: Props) {
+  // A scenario begins with a healthy cluster, and undoes only its own faults.
+  const fault = useComputed(() => (playback?.recorded ? undefined : playback?.head.value?.faults.at(-1)?.text)).value;
+  const isBusy = !!playing.value || playsOwn.value;
+  const obstacle =
+    (isBusy && "a run is under way, and a cluster plays one at a time") || (!!fault && `heal first: ${fault}`);
   const { value, error } = useAnswer(`${commandsDone.value}`, () =>
     rehome<{ scenarios: Listed[] }>("scenario", "list", ...(session.value?.cluster ? ["--here"] : [])),
   );
@@ -39,12 +56,30 @@ function Start({ watch }: { watch: () => void }) {
           Nothing can be started here: <Prose text={whyNot() || error} />.
         </p>
       )}
+      {/* The line always stands here, or a second click on Heal would hit the first Run. */}
+      {!whyNot() && !playback?.recorded && (
+        <p class={`obstacle ${obstacle ? "inconclusive" : "neutral"}`}>
+          <span title={obstacle || undefined}>{obstacle ? sentence(obstacle) : "No fault is in place."}</span>
+          <Action
+            playback={null}
+            label="Heal"
+            words={["heal", "--no-wait"]}
+            lacks={(isBusy || !fault) && (obstacle || "no fault is in place")}
+          />
+        </p>
+      )}
       <table>
         <tbody>
           <tr>
             <td>Chaos: random faults for one minute</td>
             <td>
-              <Action playback={null} label="Run" words={["chaos", "--here", "--duration", "1m"]} before={watch} />
+              <Action
+                playback={null}
+                label="Run"
+                words={["chaos", "--here", "--duration", "1m"]}
+                lacks={obstacle}
+                before={watch}
+              />
             </td>
           </tr>
           {value?.scenarios.map((s) => (
@@ -58,7 +93,7 @@ function Start({ watch }: { watch: () => void }) {
                   playback={null}
                   label="Run"
                   words={["scenario", "run", s.name, "--here"]}
-                  lacks={lackOf(s) && `it ${lackOf(s)}`}
+                  lacks={(lackOf(s) && `it ${lackOf(s)}`) || obstacle}
                   before={watch}
                 />
               </td>
@@ -70,7 +105,7 @@ function Start({ watch }: { watch: () => void }) {
   );
 }
 
-export function Runs({ watch }: { watch: () => void }) {
+export function Runs(props: Props) {
   const { value, error } = useRuns();
   const [ticked, setTicked] = useState<string[]>([]);
   const tick = (run: string) =>
@@ -98,13 +133,16 @@ export function Runs({ watch }: { watch: () => void }) {
                   <input
                     type="checkbox"
                     aria-label={`Compare ${r.run}`}
+                    disabled={r.running}
                     checked={ticked.includes(r.run)}
                     onChange={() => tick(r.run)}
                   />
                 </td>
                 <td>
-                  <span class={`pill ${r.verdict ?? "neutral"}`}>{r.verdict ?? "no verdict"}</span>{" "}
-                  <a href={link({ run: r.run })}>
+                  <span class={`pill ${r.verdict ?? "neutral"}`}>
+                    {r.verdict ?? (r.running ? "running" : "no verdict")}
+                  </span>{" "}
+                  <a href={link(r.running ? {} : { run: r.run })}>
                     <b>{r.scenario || (r.verdict ? "by hand" : r.run)}</b>
                   </a>{" "}
                   {r.site && `on ${r.site}`} <small>{dateOf(r.run)}</small>
@@ -127,7 +165,7 @@ export function Runs({ watch }: { watch: () => void }) {
           </p>
         )}
       </section>
-      {!session.value?.simulated && <Start watch={watch} />}
+      {!session.value?.simulated && <Start {...props} />}
     </div>
   );
 }

@@ -105,8 +105,8 @@ export function TimeBar({ playback, view, ...frameProps }: FrameProps & { playba
           {live || playback.playing.value ? "Pause" : "Play"}
         </button>
         {view === "raft" && <Steps playback={playback} />}
-        <button type="button" aria-pressed={live} onClick={() => playback.follow()}>
-          {playback.recorded || playback.simulated ? "End" : "● Live"}
+        <button type="button" aria-pressed={live && !playback.isCutOff} onClick={() => playback.follow()}>
+          {playback.recorded || playback.simulated || playback.isCutOff ? "End" : "● Live"}
         </button>
         <Moment {...frameProps} playback={playback} live={live} />
         <span class={`to-faults ${view}-view`}>

@@ -1,23 +1,28 @@
-// The verdict of a replay, or of a simulation so far, which is saved for that.
+// The verdict of a recorded run, of a replay, or of a simulation so far, which is saved for that.
 import { useEffect } from "preact/hooks";
 import { get, useAnswer } from "./api";
-import { Told } from "./Ending";
+import { RunName, Told } from "./Ending";
+import { Prose } from "./Prose";
 import type { Playback } from "./playback";
+import { isReplay } from "./replay";
 import { link } from "./route";
 import { save, saved, stateOf } from "./simulation";
-import type { FrameProps, Saved, Verdict } from "./types";
+import type { FrameProps, Run, Saved, Verdict } from "./types";
 
 const ORDER = ["fail", "pass", "inconclusive", "does not apply"];
 const FILE = "scenario.yaml";
 
-function Checks({ verdict, run }: { verdict: Verdict; run?: string }) {
+/** A stored verdict may be of a release that wrote no ending. */
+type Stored = Omit<Verdict, "ending"> & Pick<Run, "ending" | "summary">;
+
+function Checks({ verdict, run }: { verdict: Stored; run?: string }) {
   const checks = verdict.checks.toSorted((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
   return (
     <section>
       <h2>
-        Verdict <span class={`pill ${verdict.verdict}`}>{verdict.verdict}</span>
+        Verdict <span class={`pill ${verdict.verdict}`}>{verdict.verdict}</span> <RunName {...verdict} />
       </h2>
-      <Told ending={verdict.ending} run={run} />
+      {verdict.ending ? <Told ending={verdict.ending} run={run} /> : <p>{verdict.summary}</p>}
       <details>
         <summary>All checks</summary>
         <table class="checks">
@@ -76,7 +81,7 @@ function OfSimulation({ playback }: { playback: Playback }) {
   if (run?.state === stateOf(playback))
     return (
       <div class="halves">
-        <Checks verdict={run} run={run.run} />
+        <Checks verdict={{ ...run, scenario: playback.simulation.value?.scenario }} run={run.run} />
         <Scenario run={run} />
       </div>
     );
@@ -92,11 +97,20 @@ function OfSimulation({ playback }: { playback: Playback }) {
   );
 }
 
-function OfReplay() {
-  const { value } = useAnswer("", () => get<Verdict>("verdict"));
-  return <div class="whole">{value && <Checks verdict={value} />}</div>;
+function OfRun({ run }: { run?: string }) {
+  const { value, error } = useAnswer(`${run}`, () => get<Stored>("verdict", { run }));
+  return (
+    <div class="whole">
+      {value && <Checks verdict={value} run={isReplay ? undefined : run} />}
+      {error && (
+        <section>
+          <Prose text={`There is nothing to show: ${error}.`} />
+        </section>
+      )}
+    </div>
+  );
 }
 
 export function Judged({ playback }: FrameProps & { playback: Playback }) {
-  return playback.simulated ? <OfSimulation playback={playback} /> : <OfReplay />;
+  return playback.simulated ? <OfSimulation playback={playback} /> : <OfRun run={playback.run} />;
 }

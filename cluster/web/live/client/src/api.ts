@@ -26,6 +26,8 @@ export function toType(words: string): string {
 
 const SILENT = "The server of this page does not answer.";
 const LATE = "The server of this page is slow to answer, so what the page shows may be out of date.";
+const RESTARTED = "This page shows an earlier start, and its token is no longer valid.";
+export const isRestarted = (message: string) => message.startsWith(RESTARTED);
 export const isAway = (message: string) => message.startsWith(SILENT);
 export const isLate = (message: string) => message.startsWith(LATE);
 
@@ -48,6 +50,13 @@ export function away(): string {
 /** The message to show when the server is only silent, as a busy machine is, or one without power. */
 export const late = () => (session.peek()?.machines ? LATE + machineAdvice() : LATE);
 
+/** Why the server has refused a request. Each `up` makes a new token, so one that was accepted before is of an earlier start. */
+function refusalIn(response: Response, body: { error: string }): string {
+  if (response.status !== 401 || !session.peek()) return body.error;
+  if (session.peek()?.simulated) return `${RESTARTED} Open the address that \`rehome open --sim\` has printed.`;
+  return `${RESTARTED} Run \`${toType("open")}\`, and this tab will follow.`;
+}
+
 /** A URL with the token in its query, for links and streams, which cannot send a header. */
 export const address = (path: string, values: object = {}) => `api/v1/${path}?${query({ ...values, token })}`;
 
@@ -56,7 +65,7 @@ export const address = (path: string, values: object = {}) => `api/v1/${path}?${
 export async function refusalOf(stream: string): Promise<string> {
   try {
     const response = await fetch(stream);
-    if (!response.ok) return (await response.json()).error;
+    if (!response.ok) return refusalIn(response, await response.json());
 
     await response.body?.cancel();
     return "";
@@ -73,7 +82,7 @@ export async function get<T>(path: string, values: object = {}, init: RequestIni
     throw new Error(away());
   });
   const body = path === "commands" ? parseExactly(await response.text()) : await response.json();
-  if (!response.ok) throw new Error(body.error);
+  if (!response.ok) throw new Error(refusalIn(response, body));
   return body;
 }
 

@@ -1,7 +1,7 @@
 // The page layout: the views, the keyboard shortcuts, and warnings about the recording.
 import { render } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { awaitPlaying, Notice } from "./Action";
+import { Notice } from "./Action";
 import { get, reason, session, toType } from "./api";
 import { Calls } from "./Calls";
 import { Cluster, chosen } from "./Cluster";
@@ -13,17 +13,19 @@ import lessonStyle from "./lesson/lesson.css";
 import { Stage } from "./lesson/Stage";
 import { Prose } from "./Prose";
 import { type Playback, usePlayback } from "./playback";
+import { followPlaying } from "./playing";
 import { Replication } from "./Replication";
 import { dateOf, Runs } from "./Runs";
 import { chosen as chosenInRaft } from "./raft/nodes";
 import { Raft } from "./raft/Raft";
 import raftStyle from "./raft/raft.css";
 import { holdsRun, isCourse, isReplay } from "./replay";
-import { link, route } from "./route";
+import { link, route, shareToken } from "./route";
 import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
 import type { Session } from "./types";
 import { Judged } from "./Verdict";
+import verdictStyle from "./verdict.css";
 import { count, isRaftOnly } from "./words";
 
 const VIEWS = {
@@ -38,7 +40,7 @@ const showHelp = () => document.querySelector("dialog")?.showModal();
 
 function hasView(view: string, playback: Playback | null): boolean {
   if (view === "runs") return !isReplay;
-  if (view === "verdict") return isReplay || !!playback?.simulated;
+  if (view === "verdict") return isReplay || !!playback?.simulated || !!playback?.recorded;
   if (isRaftOnly(playback?.site.value)) return view === "raft" || view === "replication";
   return playback !== null;
 }
@@ -153,6 +155,7 @@ function Shown({ playback, view }: { playback: Playback | null; view: string }) 
   const runs = useMemo(
     () => (
       <Runs
+        playback={playback}
         watch={() => {
           playback?.follow();
           location.hash = "";
@@ -265,13 +268,14 @@ function App() {
 }
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(style + raftStyle + lessonStyle);
+sheet.replaceSync(style + verdictStyle + raftStyle + lessonStyle);
 document.adoptedStyleSheets = [sheet];
 get<Session>("session").then(
   (answer) => {
     session.value = answer;
+    shareToken();
     render(<App />, document.body);
-    if (answer.playing) awaitPlaying(answer.playing);
+    if (answer.cluster && !answer.simulated) followPlaying(answer);
   },
   (error) =>
     render(

@@ -1,5 +1,6 @@
 // The one line above the views that reports what a click has done.
 import { signal } from "@preact/signals";
-import type { Ending } from "./types";
+import type { Run } from "./types";
 
-export const notice = signal<{ text: string; tone: string; run?: string; ending?: Ending } | null>(null);
+/** With `judged`, it has the verdict of that run. */
+export const notice = signal<{ text: string; tone: string; judged?: Run } | null>(null);

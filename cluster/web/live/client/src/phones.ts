@@ -4,6 +4,8 @@ import type { FrameProps } from "./types";
 /** The index of a phone's node; -1: it has none. */
 export const nodeOf = (code: number) => (code < 65 ? -1 : (code & 31) - 1);
 export const inCall = (code: number) => code === 33 || (code >= 65 && code < 97);
+/** A phone that keeps its call without a server. */
+export const PRESERVED = "!";
 /** A SIP phone that is not registered. It may be switched off, so that is no failure. */
 export const ABSENT = "-";
 export const isAbsent = (code: number) => code === ABSENT.charCodeAt(0);

@@ -2,7 +2,7 @@
 // server computes every frame.
 import { batch, computed, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { get, post, reason, session } from "./api";
+import { get, isAway, isRestarted, post, reason, session } from "./api";
 import { notice } from "./notice";
 import { isCourse, isReplay } from "./replay";
 import { type Route, route } from "./route";
@@ -102,6 +102,11 @@ export class Playback {
   /** The frame to which an action applies: a simulation goes on from the moment that is shown. */
   get present(): Frame | null {
     return this.simulated ? this.frame.value : this.head.value;
+  }
+
+  /** Whether the newest frame is the last one that this page got, and no longer the present. */
+  get isCutOff(): boolean {
+    return !this.recorded && [isAway, isRestarted].some((is) => is(this.trouble.value));
   }
 
   /** Whether this page may let the time of a simulation pass. */

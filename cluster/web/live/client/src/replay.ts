@@ -14,7 +14,8 @@ interface Index {
   messages_us: number;
   site: Site;
   course: Timeline;
-  replication: Replicated;
+  /** The width of the slices of each part of the replication, from coarse to fine. */
+  replication_us: number[];
   verdict: Verdict;
 }
 
@@ -22,6 +23,8 @@ type Row = Record<string, string | number | null>;
 
 interface Calls {
   rows: Row[];
+  /** The run has older records that belong to this window. */
+  cut: boolean;
   ledger: Row;
   /** By CallReferenceID. */
   stories: Record<string, unknown>;
@@ -105,6 +108,14 @@ async function messagesIn(index: Index, from_us: number, until_us: number): Prom
   return all.filter((m) => m.sent_us <= until_us && endOf(m) >= from_us);
 }
 
+/** A chart has room for so many slices, and needs no finer ones. */
+const SLICES = 200;
+
+function replicationOf(index: Index, span_us: number): Promise<Replicated> {
+  const nth = index.replication_us.findIndex((step_us) => step_us <= span_us / SLICES);
+  return part(`replication-${nth < 0 ? index.replication_us.length - 1 : nth}`, index.run);
+}
+
 async function stopAt({ run, kind, after_us, before_us = Infinity }: Query): Promise<number | null> {
   const times = (await part<Record<Stop, number[]>>("stops-0", run))[kind];
   if (after_us !== undefined) return times.find((us) => us > after_us) ?? null;
@@ -145,9 +156,10 @@ export async function replayed(path: string, values: object): Promise<unknown> {
   switch (path) {
     case "site":
     case "course":
-    case "replication":
     case "verdict":
       return index[path];
+    case "replication":
+      return replicationOf(index, query.until_us - query.from_us);
     case "frame":
       return frameAt(index, query.at_us ?? Infinity);
     case "messages":
@@ -172,7 +184,8 @@ export async function replayedCommand(words: string[], run?: string): Promise<un
   }
   if (before) {
     const rows = calls.rows.filter((row) => Number(row.WallUs) <= Date.parse(before) * 1000);
-    return { rows: rows.slice(-Number(option("--tail"))) };
+    const tail = Number(option("--tail"));
+    return { rows: rows.slice(-tail), lacks_older: calls.cut && rows.length < tail };
   }
   return calls;
 }

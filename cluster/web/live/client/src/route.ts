@@ -16,14 +16,22 @@ const given = new URLSearchParams(location.hash.slice(1));
 
 /** Moves the token out of the address, so that it is not copied with a link. */
 function takeToken(): string {
-  const found = given.get("token") ?? sessionStorage.getItem("token") ?? "";
-  sessionStorage.setItem("token", found);
+  const found = given.get("token") ?? localStorage.getItem("token") ?? "";
   given.delete("token");
   history.replaceState(null, "", `#${given}`);
   return found;
 }
 
 export const token = isReplay ? "" : takeToken();
+
+/** Gives the token to the other tabs of this address: to those that a link opens, and to those that still show an
+ * earlier start of the cluster. Call it once the server has accepted the token, so that an old address spoils no tab. */
+export function shareToken() {
+  if (isReplay) return;
+
+  localStorage.setItem("token", token);
+  addEventListener("storage", (e) => e.key === "token" && e.newValue && location.reload());
+}
 
 export const route = signal<Route>(Object.fromEntries(given));
 

@@ -1,6 +1,6 @@
 // The stream of the newest frames, which is opened again when it falls silent.
 import type { Signal } from "@preact/signals";
-import { address, away, late, refusalOf } from "./api";
+import { address, away, isRestarted, late, refusalOf } from "./api";
 import type { Frame } from "./types";
 
 const SILENT_MS = 2000;
@@ -48,7 +48,8 @@ export class Stream {
       const refusal = answered ? await refusalOf(source.url) : "";
       if (answered && !refusal) return;
 
-      this.refusal.value = refusal;
+      this.refusal.value = isRestarted(refusal) ? "" : refusal;
+      if (isRestarted(refusal)) this.trouble.value = refusal;
       if (!answered) this.trouble.value = away();
     };
 

@@ -9,8 +9,9 @@ export interface Session {
   /** By process: the command that switches its machine on, where the page cannot. */
   power_hints: Record<string, string>;
   cannot_break: string | null;
-  /** The command of a scenario or chaos run that a page has started, while it runs. */
+  /** The command of a scenario or chaos run that is under way in the cluster, and the name of its run. */
   playing?: string[] | null;
+  playing_run?: string | null;
   /** The cluster runs in virtual time, which passes only on request. */
   simulated: boolean;
 }
@@ -263,12 +264,25 @@ export interface Simulation {
   comparison?: { what: string; refuse: number; islands: number }[];
 }
 
+/** See cluster/judge/judgement/words/ending_tiles.h. */
+export interface Tile {
+  title: string;
+  value: string;
+  what: string;
+  alarm: boolean;
+  rows: { label: string; text: string }[];
+  note: string;
+}
+
 /** What a run says at its end; see cluster/judge/judgement/words/ending.h. */
 export interface Ending {
   reasons: { check: string; index: number; text: string; anchor: string; command: string; advice: string }[];
   also: string;
   programs: string[];
   cost: string;
+  /** The cost without its figures, and those. The verdicts of release 2.0.0 and earlier have no tiles. */
+  brief?: string;
+  tiles?: Tile[];
   /** Only of a cluster without phones: its elections, its writes and reads, and its logs. */
   raft?: { title: string; rows: { label: string; text: string }[] }[];
   /** Missing in the verdicts of older releases. */
@@ -282,6 +296,10 @@ export interface Ending {
 
 export interface Verdict {
   verdict: string;
+  /** Its folder, or the name of that. The runs of the course have none. */
+  run?: string;
+  scenario?: string;
+  site?: string;
   ending: Ending;
   checks: { id: string; title: string; verdict: string; observed: string; cases_text: string }[];
 }
@@ -306,6 +324,8 @@ export interface Frame {
   faults_left_out: number;
   /** Who has no service, and why; empty if everybody has. */
   outage: string;
+  /** The agents who are out of service too, but finish a call. */
+  agents_talking: number;
   agents: number;
   processes: Process[];
   /** One character per phone: a to u for its node, or a dot for none; a capital or ! during a
@@ -367,6 +387,8 @@ export interface Run {
   run: string;
   scenario?: string;
   site?: string;
+  /** Its command still plays it. */
+  running?: true;
   verdict?: string;
   summary?: string;
   /** The runs of release 1.0.0 and earlier have none. */
