@@ -21,6 +21,8 @@ function settled(before) {
   };
 }
 
+exports.settled = settled;
+
 const stepAfter = async (page, before) => (await page.waitForFunction(settled, before?.hash)).jsonValue();
 exports.stepAfter = stepAfter;
 
