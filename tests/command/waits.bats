@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # How long a step waits, and what the live page knows of a run meanwhile.
+# shellcheck disable=SC2154,SC2016 # bats sets $stderr, and jq has variables of its own
 
 bats_require_minimum_version 1.5.0
 load helper

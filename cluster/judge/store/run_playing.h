@@ -1,8 +1,8 @@
 /* run_playing: marks the folder of a run while its command plays it, so that the live page can tell
  * it from a run that has ended without a verdict.
  *
- * The mark is a file that the command keeps locked. It therefore ends with the command, also if that
- * is killed. */
+ * The mark is a file that the command keeps locked. It therefore ends with the command, also if
+ * that is killed. */
 #ifndef CLUSTER_JUDGE_STORE_RUN_PLAYING_H
 #define CLUSTER_JUDGE_STORE_RUN_PLAYING_H
 

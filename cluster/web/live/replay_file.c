@@ -184,8 +184,8 @@ static enum err write_messages(FILE *out, const struct replay_file *r)
     return ERR_OK;
 }
 
-/* The server cuts its slices for the span of the time bar. A file cannot, so it has the whole window
- * several times, each in finer slices. Returns the width of the slices of each part. */
+/* The server cuts its slices for the span of the time bar. A file cannot, so it has the whole
+ * window several times, each in finer slices. Returns the width of the slices of each part. */
 static json_t *write_replication(FILE *out, const struct replay_file *r)
 {
     const struct playback *t = r->playback;

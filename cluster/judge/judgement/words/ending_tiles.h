@@ -1,5 +1,5 @@
-/* ending_tiles: what the faults of a run cost phones, agents, callers and call records, as the tiles
- * that the report and the live page show. */
+/* ending_tiles: what the faults of a run cost phones, agents, callers and call records, as the
+ * tiles that the report and the live page show. */
 #ifndef CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_TILES_H
 #define CLUSTER_JUDGE_JUDGEMENT_WORDS_ENDING_TILES_H
 
