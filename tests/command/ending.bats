@@ -39,7 +39,7 @@ lines = [text for line in ending["lines"].items() for text in line]
 page = open("my run/report.html").read()
 banner = re.search(r'<section class="banner.*?</section>', page)[0]
 junit = tree.parse("out.xml")
-in_words = html.unescape(re.sub("<.*?>", "", banner))
+in_words = html.unescape(re.sub("<.*?>", "", re.sub("</?code>", "`", banner)))
 
 for told, cost in (sys.argv[1], lines), (junit.findtext("testsuite/system-out"), lines), (in_words, [ending["cost"]]):
     assert re.search(".*".join(map(re.escape, [*start, *cost, ending["checks"]])), told, re.S), told
