@@ -146,7 +146,11 @@ static void place(struct wiring *w, struct column *columns)
         }
         rows = max(rows, c->rows);
     }
-    w->width += MARGIN - w->size.across;
+
+    /* If the nodes are the last column, the gap after it stays for their arcs. */
+    const struct column *nodes = &columns[PROC_NODE];
+    const bool has_arcs = nodes->rows > 2 && nodes->x + nodes->width + w->size.across == w->width;
+    w->width += has_arcs ? MARGIN : MARGIN - w->size.across;
     w->height = HEAD + rows * pitch;
 
     for (struct wiring_box *b = w->boxes; b < w->boxes + WIRING_BOXES_MAX; b++) {
@@ -177,14 +181,18 @@ static void wire(struct wiring *w, uint32_t from, uint32_t to, const char *kind)
         snprintf(one->path, sizeof one->path, "M%d %dV%d", a->x + a->width / 2, a->y + half,
                  b->y - half);
     } else {
-        /* A longer arc bulges more, and each ends beside the wires of the phones. */
+        /* A longer arc bulges more. The arcs keep clear of the phones' wires if they have the right
+         * side to themselves, and else they end beside those wires. */
         const int rows = b->nth - a->nth;
-        const int bulge = a->x - w->size.across * (rows - 1) / rows;
+        const int depth = w->size.across * (rows - 1) / rows;
+        const bool is_last = right + w->size.across + MARGIN == w->width;
+        const int edge = is_last ? right : a->x;
+        const int bulge = is_last ? edge + depth : edge - depth;
         const int top = a->y + half / 2;
         const int bottom = b->y - half / 2;
         one->kind = "far";
-        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", a->x, top, bulge, top,
-                 bulge, bottom, b->x, bottom);
+        snprintf(one->path, sizeof one->path, "M%d %dC%d %d %d %d %d %d", edge, top, bulge, top,
+                 bulge, bottom, edge, bottom);
     }
 }
 
