@@ -62,7 +62,7 @@ const struct options_spec command_open_spec = {
         "serves its own page. "
         "If it has none, or with --listen or --read-only, this command serves it until ^C or "
         "`rehome down`; it then has the recorded runs at least. RUN is the id or the folder of a "
-        "run to show. With --sim the page shows a cluster in virtual time (default: classroom), "
+        "run to show. With --sim the page shows a cluster in virtual time (default: playground), "
         "which you can step through and break by hand.",
     .rows = {{"print", 0, NULL, "print the address, and start no browser", &print, NULL},
              {"sim", 0, NULL, "serve a simulated cluster, without root or daemons", &simulated,

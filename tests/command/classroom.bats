@@ -129,7 +129,8 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
 
 # bats test_tags=computes
 @test "sessions of random actions keep their past, stay safe, and are saved as files with the same digest" {
-    tests/command/classroom/random_user.py "$REHOME" 1..12
+    tests/command/classroom/random_user.py "$REHOME" 1..6
+    tests/command/classroom/random_user.py "$REHOME" 7..12 classroom
     tests/command/classroom/random_user.py "$REHOME" 1..2 small --scenario subscriber-fails
     tests/command/classroom/random_user.py "$sanitized" 13..14
     tests/command/classroom/random_user.py "$sanitized" 15..16 --scenario figure-8-bug
@@ -146,6 +147,9 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
     refused() { orders 400 "$1" "$2" && jq_true ".error | contains(\"$3\")" "$body"; }
     refused run '{' "give until_us"
     refused open '{"lesson": "../scenarios/split-vote"}' "no such lesson"
+    refused open '{"bug": "votes-thrice"}' "no such bug"
+    refused open '{"lesson": "election", "bug": "votes-twice"}' "not both"
+    answers 400 'sim/review?at_us=soon'
     refused act '{"after_us": 99000000, "action": {"step": "heal"}}' "a moment that the simulation has reached"
     refused act '{"after_us": 5, "action": {"step": "healthy"}}' "takes time"
     refused act '{"after_us": 5, "action": {"step": "delay", "message": 1}}' "needs by"
@@ -182,6 +186,34 @@ orders() { answers "$1" "sim/$2" -d "$3"; }
 
     grep -q 'step: write' "$REHOME_HOME/runs/latest/scenario.yaml"
     [ "$("$REHOME" sim --scenario "$REHOME_HOME/runs/latest/scenario.yaml" --json --quiet | jq .digest)" = "$(jq .digest "$body")" ]
+}
+
+# bats test_tags=computes
+@test "a review has a broken rule from its moment on, for each kind of harm, and so has the run that is kept" {
+    reviewed() { # reviewed BUG CHECK TEXT STEP...
+        printf '%s\n' 'servers: 3' "raft_bug: $1" 'when:' >"$file"
+        printf '  - {%s}\n' "${@:4}" >>"$file"
+        serve --sim "$file"
+        answers 200 sim/review
+        jq_true ".breaches[0] | .check == \"$2\" and (.text | contains(\"$3\"))" "$body"
+        first=$(jq -c '.breaches[0]' "$body")
+
+        answers 200 "sim/review?at_us=$(jq '.at_us - 1' <<<"$first")"
+        jq_true '.breaches == []' "$body"
+        orders 200 save '{}'
+        answers 200 "site?run=$(jq -r .run "$body")"
+        jq_true ".breaches[0] == $first" "$body"
+        kill "$server" && wait "$server"
+    }
+    reviewed votes-twice RAFT-1 'S3 and S1. S2 voted for both' 'at: 10ms, step: time_out, target: S3' 'at: 20ms, step: time_out, target: S1'
+    reviewed votes-for-any-log LEADER-COMPLETENESS 'S1 became leader without entry 3' 'at: 10ms, step: time_out, target: S2' \
+        'at: 60ms, step: cut, sides: "S1 / S2,S3"' 'at: 70ms, step: write, target: S2' 'at: 80ms, step: heal' \
+        'at: 100ms, step: break, target: S2' 'at: 130ms, step: time_out, target: S1'
+    reviewed reads-before-first-commit REG-3 'read at S2 found nothing' 'at: 10ms, step: time_out, target: S3' \
+        'at: 80ms, step: write, target: S3' 'at: 100ms, step: cut, sides: "S3 / S1,S2"' 'at: 110ms, step: time_out, target: S2' \
+        'at: 150ms, step: read, target: S2'
+    reviewed applies-retries-twice REG-3 'applied twice' 'at: 10ms, step: time_out, target: S1' 'at: 50ms, step: write, target: S2' \
+        'at: 80ms, step: break, target: S1' 'at: 110ms, step: time_out, target: S2'
 }
 
 # bats test_tags=computes

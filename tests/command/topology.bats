@@ -18,8 +18,8 @@ teardown() {
         run "$REHOME" topology check "$file"
         [ "$status" = 0 ]
         [[ "$output" == *"$file is fine: "* ]]
-        if [[ "$file" == */lesson-seven.yaml ]]; then
-            output=${output/warning: raft.pre_vote is off/} # as in the Raft paper, whose figure it plays
+        if [[ "$file" == */lesson-seven.yaml || "$file" == */playground.yaml ]]; then
+            output=${output/warning: raft.pre_vote is off/} # as in the Raft paper
         fi
         [[ "$output" != *"warning: "* ]]
     done

@@ -12,6 +12,7 @@
 #include "cluster/chaos/verdict/sim_run.h"
 #include "cluster/judge/judgement/judged.h"
 #include "cluster/judge/judgement/step_checks.h"
+#include "cluster/judge/judgement/words/breaches.h"
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/host/process/build_id.h"
 #include "cluster/sim/audit/audit.h"
@@ -492,6 +493,9 @@ static void judge_whole(struct judging *j, struct history *h)
 
     const size_t judges_n = ret->results_n;
     conclude(j, h);
+    if (o->scenario->raft_trace && has_failed(ret)) {
+        json_object_set_new(j->steps, "breaches", breaches_json(h, ret->results, ret->results_n));
+    }
     if (history_fault(h) != NULL) {
         plan_epilogue(j->sim, ret);
     }

@@ -87,6 +87,12 @@ static const struct promise safety_properties[] = {
      .judge = "state_machine_safety",
      .text = "State Machine Safety: no two servers apply different entries with the same number."}};
 
+const struct promise *scenario_frame_safety(size_t *ret_n)
+{
+    *ret_n = COUNT(safety_properties);
+    return safety_properties;
+}
+
 /* -- What every file gets. -- */
 
 static void take_text(char *text, size_t size, const char *fallback)
@@ -384,7 +390,8 @@ struct scenario *scenario_frame_seed(void)
 
 struct scenario *scenario_frame_classroom(void)
 {
-    struct scenario *s = new_scenario("classroom", "A cluster in the classroom", "classroom");
+    struct scenario *s = new_scenario("classroom", "A cluster in the classroom", "playground");
+    add_safety_properties(s);
     slow_down_for_picture(s);
     complete_classroom(s);
     return s;

@@ -16,5 +16,7 @@ struct scenario *scenario_frame_chaos(void);
 struct scenario *scenario_frame_seed(void);
 /* That of `rehome open --sim`: a healthy cluster, and Raft messages that can be seen. */
 struct scenario *scenario_frame_classroom(void);
+/* The five safety properties of the Raft paper, which every exercise promises. */
+const struct promise *scenario_frame_safety(size_t *ret_n);
 
 #endif

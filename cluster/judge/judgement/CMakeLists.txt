@@ -13,6 +13,7 @@ rehome_library(judgement
         run_figures.c
         step_checks.c
         time_jumps.c
+        words/breaches.c
         words/ending.c
         words/ending_lesson.c
         words/ending_lines.c

@@ -9,6 +9,7 @@
 #include "cluster/judge/text/json_text.h"
 #include "cluster/lab/host/workdir/run_folder.h"
 #include "cluster/sim/sim_world.h"
+#include "cluster/study/classroom/classroom_review.h"
 #include "cluster/study/classroom/classroom_script.h"
 #include "cluster/study/classroom/course.h"
 #include "cluster/terminal/memory_text.h"
@@ -35,12 +36,15 @@ struct session {
     struct topology topology;
     struct runfile *file;
     size_t written; /* the events that are in the file */
+    bool has_acted; /* the person has, and not only the file that was opened */
+    bool is_free;   /* nothing was named: neither a topology nor a scenario */
 };
 
 /* What a session plays, as for classroom_open. */
 struct subject {
     const char *topology, *scenario;
     const uint32_t *seed;
+    enum sim_bug bug; /* NONE: that of the scenario */
 };
 
 struct classroom {
@@ -245,6 +249,7 @@ static int act(struct classroom *c, int64_t after_us, const json_t *step)
         return code;
     }
 
+    s->has_acted = true;
     classroom_script_take_over(&s->script);
     write_lesson(s);
     return OUTCOME_DONE;
@@ -349,6 +354,14 @@ static int session_begin(struct session *s, const struct subject *subject, uint3
         s->script.seed = *subject->seed;
         snprintf(s->script.scenario.seed, sizeof s->script.scenario.seed, "%u", *subject->seed);
     }
+    if (subject->bug != SIM_BUG_NONE) {
+        s->script.scenario.raft_bug = subject->bug;
+    }
+
+    s->is_free = subject->topology == NULL && subject->scenario == NULL;
+    if (s->is_free) {
+        s->script.scenario.start_together = true; /* or the first would waste terms on its own */
+    }
 
     s->options = classroom_script_options(&s->script);
     TRY(course_narrow(&s->script.scenario, &s->options, part, &s->part));
@@ -381,11 +394,30 @@ static int open_session(struct classroom *c, const struct subject *subject, uint
     return OUTCOME_DONE;
 }
 
+static int open_first(struct classroom *c, const char *bug)
+{
+    struct subject subject = c->first;
+    for (enum sim_bug one = SIM_BUG_NONE + 1; one < SIM_BUG_COUNT; one++) {
+        if (strcmp(bug, sim_bug_row(one)->word) == 0) {
+            subject.bug = one;
+        }
+    }
+
+    if (bug[0] != '\0' && subject.bug == SIM_BUG_NONE) {
+        return outcome_error(OUTCOME_USAGE, NULL,
+                             "there is no such bug; `rehome sim --raft --bug list` names them");
+    }
+    return open_session(c, &subject, 0);
+}
+
 /* The page names a lesson of the list, and never a file. */
-static int open_lesson(struct classroom *c, const char *name)
+static int open_lesson(struct classroom *c, const char *name, const char *bug)
 {
     if (name[0] == '\0') {
-        return open_session(c, &c->first, 0);
+        return open_first(c, bug);
+    }
+    if (bug[0] != '\0') {
+        return outcome_error(OUTCOME_USAGE, NULL, "give a lesson or a bug, and not both");
     }
 
     for (size_t i = 0; i < json_array_size(c->lessons); i++) {
@@ -426,9 +458,9 @@ static bool on_act(struct simulator *s, int64_t after_us, const json_t *step)
     return end_request(s, act(begin_request(s), after_us, step));
 }
 
-static bool on_open(struct simulator *s, const char *lesson)
+static bool on_open(struct simulator *s, const char *lesson, const char *bug)
 {
-    return end_request(s, open_lesson(begin_request(s), lesson));
+    return end_request(s, open_lesson(begin_request(s), lesson, bug));
 }
 
 static json_t *on_save(struct simulator *s)
@@ -441,13 +473,46 @@ static json_t *on_save(struct simulator *s)
     return saved;
 }
 
+static json_t *on_review(struct simulator *s, int64_t at_us)
+{
+    struct classroom *c = begin_request(s);
+    if (!end_request(s, need_simulation(c))) {
+        return NULL;
+    }
+    return classroom_review(c->session->sim, at_us);
+}
+
+static json_t *bugs_json(void)
+{
+    static const char *const harms[] = {[SIM_BUG_HARM_TWO_LEADERS] = "two leaders in one term",
+                                        [SIM_BUG_HARM_LOST_WRITE] = "the loss of a committed entry",
+                                        [SIM_BUG_HARM_DOUBLED_WRITE] =
+                                            "a write that is applied twice",
+                                        [SIM_BUG_HARM_STALE_READ] = "a stale linearizable read"};
+
+    json_t *all = json_array();
+    for (enum sim_bug bug = SIM_BUG_NONE + 1; bug < SIM_BUG_COUNT; bug++) {
+        const struct sim_bug_row *row = sim_bug_row(bug);
+        json_array_append_new(all, json_pack("{s:s, s:s, s:s}", "name", row->word, "rule",
+                                             row->rule, "harm", harms[row->harm]));
+    }
+    return all;
+}
+
 static json_t *on_describe(struct simulator *s)
 {
     const struct classroom *c = classroom_of(s);
-    const struct scenario *scenario = &c->session->script.scenario;
-    return json_pack("{s:s, s:o, s:O, s:i, s:O*}", "scenario", c->session->part.name, "title",
-                     json_text_of(scenario->title), "lessons", c->lessons, "actions",
-                     (int)scenario->actions_count, "comparison", c->session->part.comparison);
+    const struct session *session = c->session;
+    const struct scenario *scenario = &session->script.scenario;
+    const char *bug =
+        scenario->raft_bug != SIM_BUG_NONE ? sim_bug_row(scenario->raft_bug)->word : NULL;
+
+    return json_pack("{s:s, s:o, s:O, s:i, s:O*, s:b, s:b, s:b, s:s*, s:o}", "scenario",
+                     session->part.name, "title", json_text_of(scenario->title), "lessons",
+                     c->lessons, "actions", (int)scenario->actions_count, "comparison",
+                     session->part.comparison, "acted", (int)session->has_acted, "free",
+                     (int)session->is_free, "exercise", (int)scenario_is_exercise(scenario), "bug",
+                     bug, "bugs", bugs_json());
 }
 
 int classroom_open(const struct workdir *workdir, const char *topology, const char *scenario,
@@ -458,12 +523,16 @@ int classroom_open(const struct workdir *workdir, const char *topology, const ch
                                           .act = on_act,
                                           .open = on_open,
                                           .save = on_save,
+                                          .review = on_review,
                                           .describe = on_describe},
                             .workdir = workdir,
-                            .first = {topology, scenario, seed},
+                            .first = {topology, scenario, seed, SIM_BUG_NONE},
                             .lessons = course_list()};
     *ret = c;
     TRY(open_session(c, &c->first, 0));
+    if (c->session->is_free) {
+        return OUTCOME_DONE; /* its unwise settings are meant, and are not the user's */
+    }
 
     struct scenario_sim_options aloud = c->session->options;
     aloud.quiet = false;

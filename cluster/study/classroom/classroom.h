@@ -13,9 +13,9 @@
 
 struct classroom;
 
-/* Open a scenario or a lesson, or else a healthy cluster. `topology` and `seed` replace the
- * scenario's. All three are borrowed and may be NULL. Prints any error; `*ret` must be closed in
- * every case. */
+/* Open a scenario or a lesson, or else a healthy cluster for free play. `topology` and `seed`
+ * replace the scenario's. All three are borrowed and may be NULL. Prints any error; `*ret` must be
+ * closed in every case. */
 MUST_CHECK int classroom_open(const struct workdir *workdir, const char *topology,
                               const char *scenario, const uint32_t *seed, struct classroom **ret);
 struct simulator *classroom_simulator(struct classroom *c);

@@ -123,6 +123,7 @@ void classroom_script_take_over(struct classroom_script *s)
 {
     snprintf(s->scenario.name, sizeof s->scenario.name, BY_HAND);
     s->scenario.number = 0;
-    s->scenario.promises_count = 0;
+    s->scenario.promises = s->frame->promises;
+    s->scenario.promises_count = s->frame->promises_count;
     s->scenario.table_count = 0;
 }

@@ -25,7 +25,8 @@ struct scenario_sim_options classroom_script_options(const struct classroom_scri
 MUST_CHECK int classroom_script_read(const json_t *step, int64_t at_us, struct scenario_step *ret);
 /* How many actions happen up to a moment. */
 uint32_t classroom_script_count(const struct classroom_script *s, int64_t until_us);
-/* Note that the person has acted: the source's name and promises no longer describe the run. */
+/* Note that the person has acted: the source's name and promises no longer describe the run.
+ * Raft's safety properties hold whatever a person does, so they take their place. */
 void classroom_script_take_over(struct classroom_script *s);
 
 #endif

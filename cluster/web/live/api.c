@@ -404,6 +404,7 @@ static const struct api_route {
     {"GET", "/api/v1/messages", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_messages, NULL, NULL},
     {"GET", "/api/v1/stop", ACCESS_READ, OF_CLUSTER_OR_RUN, answer_stop, NULL, NULL},
     {"GET", "/api/v1/sim", ACCESS_READ, OF_NOTHING, answer_sim, NULL, NULL},
+    {"GET", "/api/v1/sim/review", ACCESS_READ, OF_NOTHING, answer_sim, NULL, NULL},
     {"POST", "/api/v1/sim/run", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
     {"POST", "/api/v1/sim/act", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},
     {"POST", "/api/v1/sim/open", ACCESS_BREAK, OF_NOTHING, answer_sim, NULL, NULL},

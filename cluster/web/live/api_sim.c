@@ -1,5 +1,9 @@
 #include "cluster/web/live/api_sim.h"
 
+#include "cluster/judge/text/json_text.h"
+#include "node/base/minmax.h"
+#include "node/base/number.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -98,8 +102,8 @@ static bool act(struct api *api, const json_t *body)
 
 static bool open_lesson(struct api *api, const json_t *body)
 {
-    const char *lesson = json_string_value(json_object_get(body, "lesson"));
-    if (!api->simulator->open(api->simulator, lesson != NULL ? lesson : "")) {
+    if (!api->simulator->open(api->simulator, json_text_at(body, "lesson"),
+                              json_text_at(body, "bug"))) {
         return false;
     }
 
@@ -128,6 +132,23 @@ static bool obey(struct api *api, const char *order, const json_t *body, json_t 
     return save(api, answer);
 }
 
+static void answer_review(struct simulator *s, struct http_request *r)
+{
+    const char *text = http_query(r, "at_us");
+    uint64_t at_us = (uint64_t)s->now_us;
+    if (text != NULL && !number_read(text, INT64_MAX, &at_us)) {
+        http_refuse(r, 400, "at_us is a whole number, not below 0");
+        return;
+    }
+
+    json_t *review = s->review(s, min((int64_t)at_us, s->now_us));
+    if (review != NULL) {
+        http_json(r, 200, review);
+    } else {
+        http_refuse(r, 400, s->why);
+    }
+}
+
 void api_sim_answer(struct api *api, struct http_request *r, const char *path)
 {
     const char *order = strrchr(path, '/') + 1;
@@ -137,6 +158,10 @@ void api_sim_answer(struct api *api, struct http_request *r, const char *path)
     }
     if (strcmp(order, "sim") == 0) {
         http_json(r, 200, api->simulator->describe(api->simulator));
+        return;
+    }
+    if (strcmp(order, "review") == 0) {
+        answer_review(api->simulator, r);
         return;
     }
 

@@ -127,6 +127,7 @@ json_t *frame_json_run(const struct playback *t)
 
     json_t *steps = runfile_steps(t->config.file);
     json_object_set(site, "lesson", json_object_get(steps, "lesson"));
+    json_object_set(site, "breaches", json_object_get(steps, "breaches"));
     json_decref(steps);
     return site;
 }

@@ -24,12 +24,14 @@ struct simulator {
                 void *context);
     /* Delete the events after a moment, and play one step of a scenario a microsecond later. */
     bool (*act)(struct simulator *s, int64_t after_us, const json_t *step);
-    /* Begin again with a lesson; for "", with what the command line named. This replaces `topology`
-     * and `file`. */
-    bool (*open)(struct simulator *s, const char *lesson);
+    /* Begin again with a lesson; for "", with what the command line named, and with the rule of
+     * `bug` switched off unless that is "". This replaces `topology` and `file`. */
+    bool (*open)(struct simulator *s, const char *lesson, const char *bug);
     /* Judge the run so far and keep it: {run, verdict, summary, checks, digest, scenario}. */
     json_t *(*save)(struct simulator *s);
-    /* {scenario, title, lessons, actions, comparison} */
+    /* The rules broken up to a moment, and the steps of an exercise: {breaches, steps}. */
+    json_t *(*review)(struct simulator *s, int64_t at_us);
+    /* {scenario, title, lessons, actions, comparison, acted, free, exercise, bug, bugs} */
     json_t *(*describe)(struct simulator *s);
 };
 

@@ -4,6 +4,7 @@
 After each session these must hold:
 - an action that was refused has changed no frame, and an action in the past has changed no earlier one;
 - no check of safety fails, unless the scenario has a planted bug;
+- each rule that the page would show as broken fails in the verdict;
 - the saved file plays to the digest of the session;
 - the server ends well.
 
@@ -85,7 +86,12 @@ def use(page: Page, draw: random.Random) -> Any:
             act(page, draw, nodes, now_us)
 
     assert page.ask("sim")["actions"] > 0, "every action was refused"
-    return page.ask("sim/save", {})
+    breaches = page.ask("sim/review")["breaches"]
+    saved = page.ask("sim/save", {})
+
+    failed = {check["id"] for check in saved["checks"] if check["verdict"] == "fail"}
+    assert {breach["check"] for breach in breaches} <= failed, f"the verdict lacks a breach: {breaches}"
+    return saved
 
 
 def play(program: str, seed: int, words: list[str]) -> None:

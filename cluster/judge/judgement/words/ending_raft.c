@@ -665,20 +665,34 @@ static void add_step(json_t *rows, const struct telling *whole_step)
     add_marks(rows, *whole_step);
 }
 
-static json_t *step_rows(const struct telling *whole)
+static json_t *rows_by_step(const struct telling *whole)
 {
     const json_t *played = raft_steps_played(whole->steps);
     struct telling stretch = *whole;
-    json_t *rows = json_array();
+    json_t *all = json_array();
 
     for (size_t i = 0; i <= json_array_size(played); i++) {
         const json_t *next = json_array_get(played, i);
+        json_t *rows = json_array();
         stretch.until_us = next != NULL ? raft_steps_began_us(next) : whole->until_us;
         add_step(rows, &stretch);
+        json_array_append_new(all, rows);
 
         stretch.from_us = stretch.until_us;
         stretch.step = next;
     }
+    return all;
+}
+
+static json_t *step_rows(const struct telling *whole)
+{
+    json_t *by_step = rows_by_step(whole);
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(by_step); i++) {
+        json_array_extend(rows, json_array_get(by_step, i));
+    }
+
+    json_decref(by_step);
     return rows;
 }
 
@@ -718,6 +732,14 @@ static struct marks find_marks(const struct check_result *results, size_t n)
         after_us = first->example.at_us;
     }
     return marks;
+}
+
+json_t *ending_raft_by_step(const struct run_figures *f, const json_t *steps,
+                            const struct check_result *results, size_t results_n)
+{
+    struct marks marks = find_marks(results, results_n);
+    return rows_by_step(&(struct telling){
+        .f = f, .steps = steps, .from_us = INT64_MIN, .until_us = INT64_MAX, .marks = &marks});
 }
 
 json_t *ending_raft_json(const struct run_figures *f, const json_t *steps,

@@ -16,5 +16,9 @@
  * failed are marked among the steps. */
 json_t *ending_raft_json(const struct run_figures *f, const json_t *steps,
                          const struct check_result *results, size_t results_n);
+/* The rows of the part "Step by step" as a list for each step that was played, after one for the
+ * time before the first. A new reference. The cluster must have only Raft. */
+json_t *ending_raft_by_step(const struct run_figures *f, const json_t *steps,
+                            const struct check_result *results, size_t results_n);
 
 #endif
