@@ -190,7 +190,7 @@ async function measureLive({ page, url, home, rehome }) {
 
 (async () => {
   const wanted = (part) => process.argv.length === 2 || process.argv.includes(part);
-  if (wanted("classroom")) await classroom([], measureClassroom);
+  if (wanted("classroom")) await classroom(["classroom"], measureClassroom);
   if (wanted("course")) await visit(courseUrl, measureCourse, { reducedMotion: "reduce" });
   if (wanted("live")) await stage(["--phones", "10000", "--agents", "1000", "--calls-per-second", "190"], measureLive);
 })();

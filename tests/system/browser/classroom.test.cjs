@@ -4,62 +4,14 @@ const { readFileSync, rmSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
 const { pathToFileURL } = require("node:url");
+const { handsOf, saveAndReplay } = require("./hands.cjs");
 const { classroom, makeHome, offline, program } = require("./stage.cjs");
 const { courseUrl } = require("./walk.cjs");
 
 const root = join(__dirname, "../../..");
-const STEPS_MAX = 200;
-
-/** What a user does in the Raft view, with the mouse alone. */
-function handsOf({ page, press }) {
-  const exactly = () => page.getByRole("slider").getAttribute("aria-valuenow");
-
-  /** Every action and every step moves the time on. */
-  const moving = async (name) => {
-    const before = await exactly();
-    await press(name);
-    await page.locator(`[role=slider][aria-busy=false]:not([aria-valuenow="${before}"])`).waitFor();
-  };
-  const stepUntil = async (stop, text) => {
-    for (let i = 0; i < STEPS_MAX; i++) {
-      await moving(`Next ${stop}`);
-      const found = (await page.locator(".last-step").innerText()).match(text);
-      if (found?.input.startsWith("Now")) return found;
-    }
-    throw new Error(`no step showed ${text}`);
-  };
-  const on = async (node, action) => {
-    const circle = page.getByRole("button", { name: new RegExp(`^${node}: `) });
-    if ((await circle.getAttribute("aria-pressed")) !== "true") await circle.click();
-    await moving(action);
-  };
-  const drop = async (message) => {
-    await page.locator(".in-flight").getByRole("button", { name: message }).first().click();
-    await moving("Drop");
-  };
-  const withRole = async (role) => {
-    const circles = page.getByRole("button", { name: new RegExp(`: ${role}, term`) });
-    await circles.first().waitFor();
-    return (await circles.evaluateAll((all) => all.map((one) => one.ariaLabel))).map((label) => label.split(":")[0]);
-  };
-  return { moving, stepUntil, on, drop, withRole };
-}
-
-/** Downloads the scenario, and checks that it plays to the digest of the page. */
-async function saveAndReplay({ page, home, rehome }) {
-  await page.getByRole("link", { name: "Verdict" }).first().click();
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    page.getByText("Download the scenario").click(),
-  ]);
-  const file = join(home, download.suggestedFilename());
-  await download.saveAs(file);
-
-  assert.equal(rehome("sim", "--scenario", file).digest, await page.locator(".digest").innerText());
-}
 
 test("clicks alone cause a split vote, and the saved file plays to the same digest", () =>
-  classroom([], async (tools) => {
+  classroom(["classroom"], async (tools) => {
     const { stepUntil, on, withRole } = handsOf(tools);
     const [leader] = await withRole("leader");
 
@@ -77,7 +29,7 @@ test("clicks alone cause a split vote, and the saved file plays to the same dige
   }));
 
 test("a user writes, and reads the old value at a server that is cut off, and the new one at another", () =>
-  classroom([], async (tools) => {
+  classroom(["classroom"], async (tools) => {
     const { page } = tools;
     const { stepUntil, on, withRole } = handsOf(tools);
     const [leader] = await withRole("leader");
@@ -122,11 +74,12 @@ test("an exercise shows no phones, takes clicks, and is answered in Raft's words
   classroom([join(root, "tests/sim/exercises/deposed-leader.yaml")], async (tools) => {
     const { page, sees, press } = tools;
     const { stepUntil, on } = handsOf(tools);
-    await sees("S3, term 3");
+    await press("Votes");
     assert.deepEqual(await page.locator("nav a").allTextContents(), ["Raft", "Runs", "Verdict", "Replication"]);
     assert.doesNotMatch(await page.innerText("body"), /phone/i);
 
     await press("End");
+    await sees("S3, term 3");
     await sees("Read 1001 (local) at S1: 21. Stale: it missed 22");
     await on("S3", "Write");
     await stepUntil("event", "S3 answers a write of 1001: 23");
@@ -139,7 +92,7 @@ test("an exercise shows no phones, takes clicks, and is answered in Raft's words
   }));
 
 test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it plays to the same digest", () =>
-  classroom([], async (tools) => {
+  classroom(["classroom"], async (tools) => {
     const { page, sees } = tools;
     const { moving, stepUntil, on, drop, withRole } = handsOf(tools);
     const [first] = await withRole("leader");
@@ -176,7 +129,7 @@ test("clicks alone cause Figure 8, after a wrong turn that is wound back, and it
   }));
 
 test("a message is decoded, delayed and duplicated, and Play lets the time pass", () =>
-  classroom([], async (tools) => {
+  classroom(["classroom"], async (tools) => {
     const { page, press, sees } = tools;
     const { moving } = handsOf(tools);
     const flying = page.locator(".in-flight").getByRole("button", { name: /: entry \d+/ });
@@ -440,6 +393,8 @@ test("a vote request names its last term, logs agree only up to an entry, and an
   classroom(longest, async (tools) => {
     const { page, sees } = tools;
     const { moving, stepUntil, on, withRole } = handsOf(tools);
+    await tools.press("Votes");
+    await tools.press("End");
     await sees("S1 asks S2 for a vote in term 4; its log ends at 3, an entry of term 2");
     assert.doesNotMatch(await page.locator(".news").innerText(), /probes|pipelines/);
     const [leader] = await withRole("leader");
@@ -459,7 +414,7 @@ test("a Time out at the very start reaches the other servers", () =>
   classroom(longest, async (tools) => {
     const { page, sees } = tools;
     const { stepUntil, on } = handsOf(tools);
-    await sees("each cell shows its term");
+    await tools.press("Votes");
     const bar = await page.getByRole("slider").boundingBox();
     await page.mouse.move(bar.x + bar.width / 2, bar.y + 10);
     await page.mouse.down();
@@ -519,7 +474,7 @@ test("clicks alone give two leaders, Esc closes the panel, and a list that is cu
 
 test("unsaved actions are discarded only after a question, and a reload keeps the step of a lesson", () =>
   classroom(
-    [],
+    ["classroom"],
     async (tools) => {
       const { page, press, sees } = tools;
       const { on, withRole } = handsOf(tools);
@@ -551,7 +506,7 @@ test("unsaved actions are discarded only after a question, and a reload keeps th
   ));
 
 test("a server that is only slow is not called shut down, and an ended simulation gets advice that applies", () =>
-  classroom([], async ({ page, sees, server }) => {
+  classroom(["classroom"], async ({ page, sees, server }) => {
     await page.getByRole("link", { name: "Cluster" }).click();
     await sees("All servers are up");
 
@@ -600,7 +555,7 @@ test("a record has all digits of its checksum, and stays while time is wound bac
 });
 
 test("two runs with two faults each are compared by the times of the fault that is shown", () =>
-  classroom([], async ({ page, home, rehome, sees }) => {
+  classroom(["classroom"], async ({ page, home, rehome, sees }) => {
     const faults = [
       { at: "0s", for: "2s", fault: "crash", target: "sub1" },
       { at: "8s", for: "2s", fault: "hang", target: "pg:active" },

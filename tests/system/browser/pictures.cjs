@@ -1,11 +1,11 @@
 // node tests/system/browser/pictures.cjs FOLDER: the pictures of the documentation, and some more, from real runs. Needs root and ImageMagick.
-// With a second argument `impact`, `classroom` or `call`, it makes only that picture, which needs neither.
+// With a second argument `impact`, `classroom`, `playground` or `call`, it makes only that picture, which needs neither.
 // With `steps [LAST_LESSON]`, it makes one of each step of docs/classroom.html, or of the file $COURSE.
 const { execFileSync } = require("node:child_process");
 const { rmSync } = require("node:fs");
 const { join } = require("node:path");
 const { courseUrl, stepAfter, walk } = require("./walk.cjs");
-const { makeHome, stage, visit } = require("./stage.cjs");
+const { classroom, makeHome, stage, visit } = require("./stage.cjs");
 
 const folder = process.argv[2];
 const FILM_FRAMES = 48;
@@ -45,6 +45,17 @@ async function figure8({ page }) {
   await page.screenshot({ path: join(folder, "classroom.png") });
 }
 
+/** Free play, while a write is on its way. */
+async function playground({ page, press, sees }) {
+  await press("Pause");
+  await press(/: leader/);
+  await press("Write");
+  await sees("sends entry");
+  await press("Play");
+  await page.waitForTimeout(200);
+  await page.screenshot({ path: join(folder, "playground.png") });
+}
+
 async function steps({ page }) {
   let nth = 0;
   for await (const step of walk(page)) {
@@ -67,6 +78,7 @@ const shots = async ({ page, rehome, sees, press, strike }) => {
   await press(/^sub1:/);
   await shot("panel");
   await press("Kill");
+  await press("Close");
   await sees("pgb is now the active");
   await page.waitForTimeout(8000);
   await page.getByText("pgb is now the active").click();
@@ -126,6 +138,7 @@ async function impact() {
   if (only === "steps") await visit(courseUrl, steps, { reducedMotion: "reduce" });
   if (!only || only === "impact") await impact();
   if (!only || only === "classroom") await visit(`${courseUrl}#run=figure-8&step=6`, figure8, sharp);
+  if (!only || only === "playground") await classroom([], playground, sharp);
   if (!only || only === "call") {
     const tall = { viewport: { width: 1440, height: 1200 }, ...sharp };
     await stage(["--topology", "small", "--calls-per-second", "0"], call, tall);

@@ -5,6 +5,7 @@ const { readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { test } = require("node:test");
 const { pathToFileURL } = require("node:url");
+const { openMore } = require("./hands.cjs");
 const { program, stage } = require("./stage.cjs");
 
 const SMALL = ["--topology", "small"];
@@ -72,7 +73,9 @@ test("the Raft view draws only entries that exist, and Start is disabled while a
 test("on real processes the Raft view writes, times out, takes a snapshot and adds a member", () =>
   stage(["--topology", "classroom"], async ({ page, rehome, sees, press, strike }) => {
     await page.getByRole("link", { name: "Raft" }).click();
+    page.on("dialog", (dialog) => dialog.accept());
     await press(/: follower, term/);
+    await openMore(page);
     assert.ok(await page.getByRole("button", { name: "Isolate", exact: true }).isDisabled());
     await press("Time out");
     await sees("no: I hear a leader");
@@ -93,11 +96,13 @@ test("on real processes clicks alone give a stale and a refused read", { skip: p
     const row = (tone, hasText) => page.locator(`.requests .${tone}`, { hasText }).waitFor();
     if (rehome("raft").nodes[1].state !== "leader") rehome("raft", "transfer", "sub1");
     await page.getByRole("link", { name: "Raft" }).click();
+    page.on("dialog", (dialog) => dialog.accept());
 
     await strike("sub1", "Write");
     await row("pass", "Write 21 for 1001 at sub1: acknowledged");
     await strike("pub", "Linearizable read");
     await row("pass", "Read 1001 (linearizable) at pub: 21");
+    await openMore(page);
     await press("Cut");
     await page.getByRole("button", { name: /^pub: unreachable/ }).waitFor();
     await strike("sub1", "Write");

@@ -55,16 +55,19 @@ interface Props {
   label: string;
   words: string[];
   lacks?: string | false;
+  /** What Heal cannot undo. On real processes, the button asks first. */
+  asks?: string | false;
+  primary?: boolean;
   before?: () => void;
 }
 
-export function Action({ playback, label, words, lacks, before }: Props) {
+export function Action({ playback, label, words, lacks, asks, primary, before }: Props) {
   const why = whyNot() || lacks;
   if (playback?.simulated)
     return (
       <button
         type="button"
-        class="simulated"
+        class={primary ? "simulated primary" : "simulated"}
         disabled={!!why}
         title={why || undefined}
         onClick={() => {
@@ -80,9 +83,12 @@ export function Action({ playback, label, words, lacks, before }: Props) {
     <span class="action">
       <button
         type="button"
+        class={primary ? "primary" : ""}
         disabled={!!why}
         title={why || typed(words)}
         onClick={() => {
+          if (asks && !confirm(`${asks} Heal does not undo that. Run ${typed(words)}?`)) return;
+
           playback?.follow();
           before?.();
           run(words);

@@ -31,9 +31,10 @@ interface PlotProps {
   until: number;
   end: number;
   lanes: boolean;
+  reigns: boolean;
 }
 
-function Plot({ site, timeline, terms, from, until, end, lanes }: PlotProps) {
+function Plot({ site, timeline, terms, from, until, end, lanes, reigns }: PlotProps) {
   const scale = scaleLinear([from, until], [0, WIDTH]).clamp(true);
   const x = (us: number) => scale(Math.min(us, end));
   const place = (a: number, b: number) => ({ left: `${x(a) / 10}%`, width: `${(x(b) - x(a)) / 10}%` });
@@ -52,11 +53,11 @@ function Plot({ site, timeline, terms, from, until, end, lanes }: PlotProps) {
       .y1(top)(moments) ?? "";
   return (
     <>
-      {isRaftOnly(site) ? (
+      {reigns ? (
         <div class="reigns">
           {terms.map(({ term, at_us, leader }, i) => (
             <b
-              key={term}
+              key={at_us}
               style={{ ...place(at_us, terms[i + 1]?.at_us ?? FAR), background: termColour(term) }}
               title={`${leader} won term ${term}`}
             >
@@ -95,7 +96,7 @@ function Plot({ site, timeline, terms, from, until, end, lanes }: PlotProps) {
             ),
         )}
       {timeline.faults
-        .filter((f) => f.from_us <= until && (f.until_us ?? FAR) >= from)
+        .filter((f) => f.from_us <= end && (f.until_us ?? FAR) >= from)
         .map((f, i, all) => (
           <div key={i}>
             <div class="band" style={place(f.from_us, f.until_us ?? FAR)} />
@@ -111,19 +112,23 @@ function Plot({ site, timeline, terms, from, until, end, lanes }: PlotProps) {
 interface Props extends FrameProps {
   playback: Playback;
   lanes: boolean;
+  /** Show who led, in place of the phones. */
+  reigns?: boolean;
   window: [number, number];
   seek: (us: number) => void;
 }
 
-export function Chart({ site, frame, playback, lanes, window: [from, until], seek }: Props) {
+export function Chart({ site, frame, playback, lanes, reigns = isRaftOnly(site), window: [from, until], seek }: Props) {
   const timeline = playback.timeline.value;
-  const end = Math.min(playback.head.value?.read_us ?? 0, until);
+  const { exercise, acted } = playback.simulation.value ?? {};
+  // What comes later in an exercise is its answer.
+  const end = Math.min(exercise && !acted ? frame.at_us : (playback.head.value?.read_us ?? 0), until);
   const grain = Math.min((until - from) / 100, SECOND / 5);
   const step = 2 ** Math.floor(Math.log2(grain));
-  const terms = playback.head.value?.terms ?? [];
+  const terms = playback.head.value?.terms.filter((term) => term.at_us <= end) ?? [];
   const plot = useMemo(
-    () => <Plot {...{ site, timeline, terms, from, until, end, lanes }} />,
-    [timeline, terms.at(-1)?.at_us, lanes, ...[from, until, end].map((us) => Math.floor(us / step))],
+    () => <Plot {...{ site, timeline, terms, from, until, end, lanes, reigns }} />,
+    [timeline, terms.at(-1)?.at_us, lanes, reigns, ...[from, until, end].map((us) => Math.floor(us / step))],
   );
   const at = playback.at.value ?? frame.at_us;
   const left = (us: number) => ({ left: `${(100 * (us - from)) / (until - from)}%` });
@@ -137,7 +142,7 @@ export function Chart({ site, frame, playback, lanes, window: [from, until], see
   return (
     <div class={`chart ${site.processes.length > LANES_WITH_NAMES ? "thin" : ""}`}>
       <div class="names">
-        <span>{isRaftOnly(site) ? "who won\nthe latest\nelection" : "phones by\nserver; red:\nno service"}</span>
+        <span>{reigns ? "who won\nthe latest\nelection" : "phones by\nserver; red:\nno service"}</span>
         {lanes &&
           site.processes.map(
             (m, i) =>

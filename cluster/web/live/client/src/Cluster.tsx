@@ -9,7 +9,7 @@ import { News } from "./News";
 import { Panel } from "./Panel";
 import { type Census, census } from "./phones";
 import type { Playback } from "./playback";
-import type { Frame, FrameProps, Process } from "./types";
+import type { Frame, FrameProps, Member, Process, Site } from "./types";
 import { clock, count, duration, isGone, number } from "./words";
 
 export const chosen = signal("");
@@ -72,6 +72,49 @@ function PowerHints({ playback }: { playback: Playback }) {
   );
 }
 
+/** The first thing to try is the loss of the node with the most phones. Both buttons keep their places. */
+function MainActions({ frame, playback }: { frame: Frame; playback: Playback }) {
+  const isBroken = frame.faults.length > 0;
+  const [busiest] = frame.processes.filter((p) => p.raft && !isGone(p.standing)).sort((a, b) => b.phones - a.phones);
+  return (
+    <div class="main-actions">
+      <Action
+        playback={playback}
+        label={isBroken || !busiest ? "Kill a server" : `Kill ${busiest.name}`}
+        words={["kill", busiest?.name ?? "leader", "--how", "crash", "--no-wait"]}
+        lacks={isBroken && "heal first, or click a server to break that one too"}
+        primary={!isBroken}
+      />
+      <Action
+        playback={playback}
+        label="Heal"
+        words={["heal", "--no-wait"]}
+        lacks={!isBroken && "nothing is broken"}
+        primary={isBroken}
+      />
+    </div>
+  );
+}
+
+/** What the boxes beside the call servers are. */
+function Glossary({ site }: { site: Site }) {
+  const has = (kind: Member["kind"]) => site.processes.some((m) => m.kind === kind);
+  return (
+    <p class="glossary">
+      {has("pg") && (
+        <span>
+          A <b>PG</b> (Peripheral Gateway) links the call servers to the contact centre; one of its sides is active.{" "}
+        </span>
+      )}
+      {has("controller") && (
+        <span>
+          The <b>controller</b> picks an agent for each caller, and keeps the call records.
+        </span>
+      )}
+    </p>
+  );
+}
+
 function Summary({ site, frame, playback, all }: FrameProps & { playback: Playback; all: Census }) {
   const [tone, title, aside] = titleOf(frame, all, playback.at.value === null && !playback.recorded);
   const pairs = [...new Set(site.processes.filter((m) => m.kind === "pg").map((m) => m.pair))];
@@ -91,9 +134,7 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           </p>
           <PowerHints playback={playback} />
         </div>
-        {!!playback.present?.faults.length && !whyNot() && (
-          <Action playback={playback} label="Heal" words={["heal", "--no-wait"]} />
-        )}
+        {!whyNot() && <MainActions frame={playback.present ?? frame} playback={playback} />}
       </div>
       {pairs.map((pair) => (
         <Role
@@ -138,7 +179,7 @@ export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Pl
   const all = census(frameProps);
   const unreachable = playback.isCutOff || (!playback.recorded && isLate(playback.trouble.value));
   const choose = (name: string) => {
-    chosen.value = chosen.value === name ? "" : name;
+    chosen.value = name;
   };
   return (
     <div class="cluster">
@@ -152,6 +193,7 @@ export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Pl
           Servers <small>click one {whyNot() ? "to learn more" : "to break it"}</small>
         </h2>
         <Diagram {...frameProps} census={all} chosen={chosen.value} choose={choose} />
+        <Glossary site={frameProps.site} />
       </section>
       <section>
         <h2>
@@ -159,19 +201,19 @@ export function Cluster({ playback, ...frameProps }: FrameProps & { playback: Pl
         </h2>
         <Carpet {...frameProps} />
       </section>
-      {chosen.value ? (
-        <Panel {...frameProps} name={chosen.value} playback={playback} close={() => choose("")} />
-      ) : (
+      <div class="column">
+        {chosen.value && <Panel {...frameProps} name={chosen.value} playback={playback} close={() => choose("")} />}
         <section>
           <h2>What happened</h2>
           <News
             items={frameProps.frame.news}
             cut={frameProps.frame.news_cut}
             frame={frameProps.frame}
+            at={playback.at.value}
             seek={playback.pauseAt}
           />
         </section>
-      )}
+      </div>
     </div>
   );
 }

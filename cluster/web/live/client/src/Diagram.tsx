@@ -54,7 +54,7 @@ function lookOf(wire: Wire, { frame, census }: Props): Look | [] {
   const used = !dead && (ofPhones ? wire.groups.some(serves) : pg?.standing === "active");
 
   let line = LINES[wire.kind] ?? "idle";
-  if (line === "peers" && [from, to].some((p) => p?.raft?.member === "spare")) line = "idle";
+  if (line === "peers" && [from, to].some((p) => p?.raft?.member === "spare")) return []; // Raft does not use it
   if (dead) line = "dead";
   if (used) line = "used";
   if (forth || back) line = "cut";
@@ -111,7 +111,7 @@ const entries = () => ({
   registrations: sample("used", "registrations", "registrations"),
 });
 
-const HEADS: Record<string, string> = { "Unified CM": "Call servers", PG: "Peripheral Gateway" };
+const HEADS: Record<string, string> = { "Unified CM": "Call servers", PG: "PG (Peripheral Gateway)" };
 
 function Server({ box, frame, chosen, choose }: Props & { box: Box }) {
   const index = frame.processes.findIndex((p) => p.name === box.name);

@@ -76,10 +76,9 @@ interface CutsProps {
   playback: Playback;
   member: Member;
   others: Member[];
-  before?: () => void;
 }
 
-export function Cuts({ playback, member, others, before }: CutsProps) {
+export function Cuts({ playback, member, others }: CutsProps) {
   const [other, setOther] = useState("rest");
   const partner = others.find((m) => m.kind === member.kind && m.pair === member.pair && m.kind !== "node");
   const cut = (from: string, ...how: string[]) => ["partition", `${member.name} / ${from}`, ...how, "--no-wait"];
@@ -90,7 +89,7 @@ export function Cuts({ playback, member, others, before }: CutsProps) {
       </p>
     );
   return (
-    <div class="actions">
+    <>
       <select aria-label="The other side of the cut" value={other} onChange={(e) => setOther(e.currentTarget.value)}>
         <option value="rest">from all</option>
         {others.map((m) => (
@@ -99,12 +98,10 @@ export function Cuts({ playback, member, others, before }: CutsProps) {
           </option>
         ))}
       </select>
-      <Action playback={playback} label="Cut" words={cut(other)} before={before} />
-      <Action playback={playback} label="Cut outgoing" words={cut(other, "--one-way")} before={before} />
-      {partner && (
-        <Action playback={playback} label="Cut private" words={cut(partner.name, "--net", "private")} before={before} />
-      )}
-    </div>
+      <Action playback={playback} label="Cut" words={cut(other)} />
+      <Action playback={playback} label="Cut outgoing" words={cut(other, "--one-way")} />
+      {partner && <Action playback={playback} label="Cut private" words={cut(partner.name, "--net", "private")} />}
+    </>
   );
 }
 
@@ -119,15 +116,8 @@ export function Panel({
   const p = frame.processes.find((one) => one.name === name);
   if (!member || !p) return null;
   const down = playback.present?.processes.find((one) => one.name === name)?.standing === "down" && `${name} is down`;
-  const before = close;
   const kill = (label: string, ...how: string[]) => (
-    <Action
-      playback={playback}
-      label={label}
-      words={["kill", name, ...how, "--no-wait"]}
-      lacks={down}
-      before={before}
-    />
+    <Action playback={playback} label={label} words={["kill", name, ...how, "--no-wait"]} lacks={down} />
   );
   return (
     <section class="panel">
@@ -137,11 +127,7 @@ export function Panel({
           ✕
         </button>
       </h2>
-      <p class="soft">
-        since {clock(frame, p.since_us)}
-        {p.why && `: ${p.why}`}
-      </p>
-      <div class="actions">
+      <div class="actions harm">
         {kill("Kill", "--how", "crash")}
         {kill("Hang", "--how", "hang")}
         {kill("Stop", "--how", "stop")}
@@ -151,33 +137,39 @@ export function Panel({
             label="Power off"
             words={["kill", name, "--how", "power", "--no-wait"]}
             lacks={down}
+            asks={!!powerHint(name) && `The machine of ${name} will stay off until you run ${powerHint(name)}.`}
             before={() => {
               poweredOff.value = name;
-              before();
             }}
           />
         )}
-        <Action
-          playback={playback}
-          label="Start"
-          words={["start", name, "--no-wait"]}
-          lacks={nothingToStart(member, playback.present)}
-          before={before}
-        />
+        <span class="mend">
+          <Action
+            playback={playback}
+            label="Start"
+            words={["start", name, "--no-wait"]}
+            lacks={nothingToStart(member, playback.present)}
+          />
+        </span>
         {member.callmanager && kill("Kill CallManager", "--service", "callmanager")}
         {member.ctimanager && kill("Kill CTI Manager", "--service", "ctimanager")}
       </div>
       {whyNot() ? (
         <p class="soft">Nothing can be broken here: {whyNot()}.</p>
       ) : (
-        <Cuts
-          playback={playback}
-          key={name}
-          member={member}
-          others={site.processes.filter((m) => m !== member && m.kind !== "recorder")}
-          before={before}
-        />
+        <div class="actions harm">
+          <Cuts
+            playback={playback}
+            key={name}
+            member={member}
+            others={site.processes.filter((m) => m !== member && m.kind !== "recorder")}
+          />
+        </div>
       )}
+      <p class="soft">
+        {p.standing} since {clock(frame, p.since_us)}
+        {p.why && `: ${p.why}`}
+      </p>
       <p>{purposeOf(member)}</p>
       {!playback.recorded && !playback.simulated && <Machine name={name} site={site} />}
       {!playback.recorded && !playback.simulated && <Impact name={name} />}

@@ -1,9 +1,10 @@
 // The time bar that all views share, and its keyboard shortcuts.
 import { Chart } from "./Chart";
 import { type Playback, SECOND } from "./playback";
+import { isPlain, showsExtra } from "./raft/extras";
 import { route } from "./route";
 import type { FrameProps, Stop } from "./types";
-import { clock, duration } from "./words";
+import { clock, duration, isRaftOnly } from "./words";
 
 const SPANS = { "whole run": 0, "1 h": 3600, "5 min": 300, "1 min": 60, "10 s": 10, "1 s": 1 };
 const SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 1, 10, 100];
@@ -68,7 +69,8 @@ function Moment({ playback, frame, live }: FrameProps & { playback: Playback; li
   );
 }
 
-function Steps({ playback }: { playback: Playback }) {
+function Steps({ playback, plain }: { playback: Playback; plain: boolean }) {
+  const stops = Object.entries(STOPS).filter(([stop]) => !plain || stop === "event");
   return (
     <span class="steps">
       <button
@@ -79,7 +81,7 @@ function Steps({ playback }: { playback: Playback }) {
       >
         ‹
       </button>
-      {Object.entries(STOPS).map(([stop, title]) => (
+      {stops.map(([stop, title]) => (
         <button
           key={stop}
           type="button"
@@ -98,14 +100,16 @@ export function TimeBar({ playback, view, ...frameProps }: FrameProps & { playba
   const live = playback.at.value === null && !playback.recorded && !playback.simulated;
   const calm = playback.timeline.value.faults.length === 0;
   const speeds = [...new Set([...SPEEDS, playback.speed.value])].sort((a, b) => a - b);
+  const plain = isPlain(playback, view);
+  const isMain = view === "raft" && playback.simulation.value?.free;
   return (
-    <footer>
+    <footer class={plain ? "plain" : ""}>
       <div class="controls">
-        <button type="button" class="play" onClick={() => playback.toggle()}>
+        <button type="button" class={isMain ? "play primary" : "play"} onClick={() => playback.toggle()}>
           {live || playback.playing.value ? "Pause" : "Play"}
         </button>
-        {view === "raft" && <Steps playback={playback} />}
-        <button type="button" aria-pressed={live && !playback.isCutOff} onClick={() => playback.follow()}>
+        {view === "raft" && <Steps playback={playback} plain={plain} />}
+        <button type="button" class="to-end" aria-pressed={live && !playback.isCutOff} onClick={() => playback.follow()}>
           {playback.recorded || playback.simulated || playback.isCutOff ? "End" : "● Live"}
         </button>
         <Moment {...frameProps} playback={playback} live={live} />
@@ -149,6 +153,7 @@ export function TimeBar({ playback, view, ...frameProps }: FrameProps & { playba
         {...frameProps}
         playback={playback}
         lanes={view !== "raft"}
+        reigns={isRaftOnly(frameProps.site) || (view === "raft" && !showsExtra(playback, "phones"))}
         window={playback.window.value}
         seek={playback.pauseAt}
       />

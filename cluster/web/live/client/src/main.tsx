@@ -16,11 +16,13 @@ import { type Playback, usePlayback } from "./playback";
 import { followPlaying } from "./playing";
 import { Replication } from "./Replication";
 import { dateOf, Runs } from "./Runs";
+import { isPlain } from "./raft/extras";
 import { chosen as chosenInRaft } from "./raft/nodes";
 import { Raft } from "./raft/Raft";
 import raftStyle from "./raft/raft.css";
 import { holdsRun, isCourse, isReplay } from "./replay";
 import { link, route, shareToken } from "./route";
+import { ignoreStrayClicks } from "./steady";
 import style from "./style.css";
 import { TIME_KEYS, TimeBar } from "./TimeBar";
 import type { Session } from "./types";
@@ -65,7 +67,9 @@ function onContentsKey(e: KeyboardEvent) {
 }
 
 function onKey(e: KeyboardEvent, playback: Playback | null, onStage: boolean) {
-  const taken = (e.target as Element).closest(e.key === " " ? "button, input, select, summary" : "select");
+  // Beside the time bar, Space plays or pauses, although the button that was clicked last has the focus.
+  const takesSpace = playback && !onStage ? "dialog, input" : "button, input, select, summary";
+  const taken = (e.target as Element).closest(e.key === " " ? takesSpace : "select");
   const view = Object.keys(VIEWS)[Number(e.key) - 1];
   const action = TIME_KEYS[e.key]?.[2];
   if ((taken && e.key !== "Escape") || e.ctrlKey || e.metaKey || e.altKey) return;
@@ -103,7 +107,7 @@ function Help({ onStage }: { onStage: boolean }) {
     ? STAGE_KEYS
     : [
         ["Page Down, Page Up", "Next and Back in a lesson"],
-        ["1 to 6", "the views"],
+        ["1 to 6", "the views; at a question of a lesson, its answers"],
         ["Tab, Enter", "choose a server or a button"],
         ["Esc", "close"],
         ...Object.values(TIME_KEYS),
@@ -216,7 +220,7 @@ function App() {
       <header>
         <img src={document.querySelector<HTMLLinkElement>("link[rel=icon]")?.href} alt="" />
         <b>rehome</b>
-        <nav>
+        <nav hidden={isPlain(playback, view)}>
           {Object.entries(VIEWS).map(
             ([to, title]) =>
               hasView(to, playback) && (
@@ -270,6 +274,7 @@ function App() {
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(style + verdictStyle + raftStyle + lessonStyle);
 document.adoptedStyleSheets = [sheet];
+ignoreStrayClicks();
 get<Session>("session").then(
   (answer) => {
     session.value = answer;

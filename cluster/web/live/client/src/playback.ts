@@ -7,12 +7,13 @@ import { notice } from "./notice";
 import { isCourse, isReplay } from "./replay";
 import { type Route, route } from "./route";
 import { Stream } from "./stream";
-import type { Fault, Frame, Message, Simulation, Site, Stop, Timeline } from "./types";
+import type { Fault, Frame, Message, Review, Simulation, Site, Stop, Timeline } from "./types";
 import { duration } from "./words";
 
 export const SECOND = 1e6;
 const TICK_MS = 40;
 const RETRY_MS = 500;
+const REVIEW_MS = 200;
 /** In real time, an election timeout lasts this long at the speed at which messages can be seen. */
 const SLOW_TIMEOUT = 7.5 * SECOND;
 /** The way from one step of a lesson to the next takes at most this long on the screen. */
@@ -22,6 +23,9 @@ export class Playback {
   readonly site = signal<Site | null>(null);
   /** Of a simulation, or of the file of the course. */
   readonly simulation = signal<Simulation | undefined>(undefined);
+  /** Of a simulation, up to its newest moment. */
+  readonly review = signal<Review | undefined>(undefined);
+  readonly breaches = computed(() => this.review.value?.breaches ?? this.site.value?.breaches ?? []);
   /** The step at which the next lesson opens. */
   entry: Route = route.peek();
   readonly timeline = signal<Timeline>({ moments: [], faults: [] });
@@ -46,9 +50,9 @@ export class Playback {
   private readonly wound = signal<Frame | null>(null);
   /** Whether the moment at which the run opens has arrived. */
   private readonly arrived = signal(false);
-  readonly frame = computed(() => {
-    // The end of a lesson would give its answer away.
-    if (!this.arrived.value && (isReplay || this.site.value?.lesson)) return null;
+  readonly frame = computed((): Frame | null => {
+    // The end of a lesson or an exercise would give its answer away.
+    if (!this.arrived.value && (isReplay || this.simulated || this.site.value?.lesson)) return null;
     return (this.at.value !== null && this.wound.value) || this.head.value;
   });
   readonly window = computed((): [number, number] => {
@@ -82,6 +86,8 @@ export class Playback {
   /** How far playing has got ahead of a simulation that has not answered yet. */
   private owed = 0;
   private opened = false;
+  /** Where `playTo` ends. */
+  private goal?: number;
 
   constructor(readonly run?: string) {
     this.recorded = run !== undefined || isReplay;
@@ -135,11 +141,13 @@ export class Playback {
   }
 
   pauseAt = (us: number) => {
+    this.forgetGoal();
     this.playing.value = false;
     this.seek(us);
   };
 
   toggle() {
+    this.forgetGoal();
     if (this.simulated) {
       this.playing.value = !this.playing.peek();
       return;
@@ -213,7 +221,14 @@ export class Playback {
 
     this.speed.value = Math.max(this.slow / 2, Number((way / LONGEST_STEP).toPrecision(1)));
     this.playing.value = true;
+    this.goal = us;
     this.seek(this.now + 1);
+  }
+
+  /** `playTo` has chosen its speed for its own way. */
+  private forgetGoal() {
+    if (this.goal !== undefined && !this.site.peek()?.lesson) this.speed.value = this.slow;
+    this.goal = undefined;
   }
 
   // -- A simulation. --
@@ -272,6 +287,7 @@ export class Playback {
     this.site.value = null;
     this.timeline.value = { moments: [], faults: [] };
     this.messages.value = [];
+    this.review.value = undefined;
     this.at.value = null;
     this.playing.value = false;
     this.opened = false;
@@ -279,7 +295,8 @@ export class Playback {
     this.changes.value++;
   }
 
-  /** A lesson opens at a step, and a simulation or a replay just before its first fault. */
+  /** A lesson opens at a step, an exercise before its first, and a scenario or a replay just before its
+   * first fault. After a reload, a simulation stands where the user's actions have left it. */
   private open(site: Site, head: Frame) {
     const first = site.lesson?.steps.find((step) => step.at_us >= head.begin_us)?.at_us;
     const fault = this.timeline.peek().faults.find((f) => f.from_us > head.begin_us)?.from_us;
@@ -291,10 +308,18 @@ export class Playback {
       return;
     }
     this.speed.value = this.traced.peek() ? this.slow : 1;
-    if (first !== undefined) this.enter(this.entry);
+    const { acted, free, exercise } = this.simulation.peek() ?? {};
+    const start = exercise ? this.review.peek()?.steps[0]?.at_us : undefined;
+
+    if (acted) this.arrived.value = true;
+    else if (first !== undefined) this.enter(this.entry);
+    else if (start !== undefined) this.pauseAt(start - 1);
     else if (fault !== undefined) this.pauseAt(fault - this.speed.peek() * SECOND);
     else if (isReplay) this.pauseAt(head.begin_us);
-    else this.arrived.value = true;
+    else {
+      this.arrived.value = true;
+      this.playing.value = !!free && this.drives && (this.entry.view ?? "raft") === "raft";
+    }
   }
 
   /** Keeps `into` up to date: one request at a time, and only when the key has changed. */
@@ -359,18 +384,48 @@ export class Playback {
       (timeline) => {
         const site = this.site.peek();
         this.timeline.value = timeline;
-        if (site && !this.opened && head.read_us === head.end_us) this.open(site, head);
+        const isKnown = head.read_us === head.end_us && (!this.simulated || this.review.peek());
+        if (site && !this.opened && isKnown) this.open(site, head);
         else if (!this.opened) queueMicrotask(() => this.asked.delete("course"));
       },
     );
   }
 
-  /** Plays on by `us`. A lesson pauses at each of its steps. */
+  /** A breach that the simulation has just run past is learnt of a moment later, and the page goes back to it. */
+  private fetchReview(head: Frame) {
+    this.keep(
+      "review",
+      `${this.changes.peek()} ${head.raft.step_us}`,
+      REVIEW_MS,
+      () => get<Review>("sim/review"),
+      (review) => {
+        const known = this.breaches.peek();
+        const fresh = review.breaches.find((one) => !known.some(({ at_us }) => at_us === one.at_us));
+        this.review.value = review;
+        if (!fresh || !this.playing.peek()) return;
+
+        this.playing.value = false;
+        this.inOrder(async () => this.seek(fresh.at_us));
+      },
+    );
+  }
+
+  /** The moments at which playing pauses: the steps of a lesson, or else each breach, and the end of an exercise. */
+  private pauses(head: Frame): number[] {
+    const { acted, exercise } = this.simulation.peek() ?? {};
+    const steps = this.site.peek()?.lesson?.steps;
+    if (steps && !acted) return steps.map((step) => step.at_us);
+
+    const ends = [this.goal, exercise && !acted ? head.end_us : undefined].filter((us) => us !== undefined);
+    return [...(steps ?? []), ...this.breaches.peek()].map((one) => one.at_us).concat(ends);
+  }
+
+  /** Plays on by `us`. */
   private play(head: Frame, us: number) {
     const { now } = this;
-    const step = this.site.peek()?.lesson?.steps.find((one) => one.at_us > now && one.at_us <= now + us);
+    const pause = Math.min(...this.pauses(head).filter((at_us) => at_us > now));
 
-    if (step) this.pauseAt(step.at_us);
+    if (pause <= now + us) this.pauseAt(pause);
     else if (now + us < head.end_us) this.seek(now + us);
     else if (this.drives) this.runOn(head, now + us - head.end_us);
     else this.follow();
@@ -415,6 +470,7 @@ export class Playback {
     if (!head) return;
 
     this.fetchMoment();
+    if (this.simulated) this.fetchReview(head);
     if (this.site.peek()) this.fetchTimeline(head);
   }
 }

@@ -55,8 +55,8 @@ function mayDiscard(playback: Playback): boolean {
   return !isUnsaved || confirm("Discard what you have done by hand? To keep it, cancel, and press Save first.");
 }
 
-/** Begins again: with a lesson, or for "" with what the command line named. */
-export function openLesson(playback: Playback, lesson: string, entry: Route = {}) {
+/** Begins again: with a lesson, or for "" with what the command line named, and the rule of `bug` off. */
+export function openLesson(playback: Playback, lesson: string, entry: Route = {}, bug?: string) {
   playback.playing.value = false;
   if (isCourse) {
     route.value = { run: lesson, ...entry };
@@ -68,7 +68,7 @@ export function openLesson(playback: Playback, lesson: string, entry: Route = {}
 
   playback.inOrder(async () => {
     playback.entry = entry;
-    await playback.send("open", { lesson });
+    await playback.send("open", { lesson, bug });
     notice.value = null;
     location.hash = link({ view: entry.view });
   });

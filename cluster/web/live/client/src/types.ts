@@ -111,6 +111,8 @@ export interface Site {
   /** Every site has the same names, in the same order. */
   settings: { name: string; value: string }[];
   lesson?: Lesson;
+  /** Of a simulated run that has ended. */
+  breaches?: Breach[];
   /** The nodes come first. */
   processes: Member[];
   phones: { number: string; count: number; group: string; home: number; sip?: true }[];
@@ -153,7 +155,7 @@ export interface Fault {
 export interface NewsItem {
   at_us: number;
   last_us: number;
-  tone: "plain" | "fault" | "bad" | "good";
+  tone: "plain" | "fault" | "bad" | "good" | "broken";
   text: string;
 }
 
@@ -255,11 +257,36 @@ export type Stop = "message" | "event" | "election";
 /** A step of a scenario file. */
 export type Step = { step: string } & Record<string, string | number | boolean>;
 
+/** A moment at which a rule of Raft broke; see cluster/judge/judgement/words/breaches.h. */
+export interface Breach {
+  check: string;
+  rule: string;
+  text: string;
+  at_us: number;
+  node?: string;
+  /** The term that `node` won at that moment. */
+  term?: number;
+}
+
+/** A simulation up to a moment; see cluster/study/classroom/classroom_review.h. */
+export interface Review {
+  breaches: Breach[];
+  steps: { label: string; text: string; at_us: number; outcome: string[] }[];
+}
+
 export interface Simulation {
   scenario: string;
   title: string;
   lessons: Part[];
   actions: number;
+  /** The user has acted, and not only the file that was opened. */
+  acted?: boolean;
+  /** The command line named neither a topology nor a scenario. */
+  free?: boolean;
+  exercise?: boolean;
+  /** The name of the rule that is switched off, and all that can be. */
+  bug?: string;
+  bugs?: { name: string; rule: string; harm: string }[];
   /** What each policy cost; only in the last part of such a lesson. */
   comparison?: { what: string; refuse: number; islands: number }[];
 }

@@ -1,9 +1,10 @@
 // A lesson as a bar above the full views, from which the user can take over. Also the menu of lessons.
 import type { Playback } from "../playback";
+import { isGuided } from "../raft/extras";
 import { link } from "../route";
 import { act, openLesson } from "../simulation";
 import { Choices, Comparison, Emphasised, Onward } from "./Caption";
-import { mainParts, type Place, titleOf, useGuide } from "./guide";
+import { isTakenOver, mainParts, type Place, titleOf, useGuide } from "./guide";
 
 export function Lessons({ playback }: { playback: Playback }) {
   const all = playback.simulation.value?.lessons ?? [];
@@ -11,7 +12,11 @@ export function Lessons({ playback }: { playback: Playback }) {
   return (
     <>
       {first && !playback.site.value?.lesson && (
-        <button type="button" class="primary" onClick={() => openLesson(playback, first.name)}>
+        <button
+          type="button"
+          class={isGuided(playback) ? "" : "primary"}
+          onClick={() => openLesson(playback, first.name)}
+        >
           New to Raft? Start lesson {first.number}
         </button>
       )}
@@ -57,7 +62,7 @@ function TakenOver({ playback, simulation, lesson }: Place) {
 export function Bar(place: Place) {
   const guide = useGuide(place);
   const { playback, simulation, lesson, step, nth, now } = place;
-  if (simulation?.actions && now > step.at_us) return <TakenOver {...place} />;
+  if (isTakenOver(place)) return <TakenOver {...place} />;
 
   const takeOver = () => {
     location.hash = link({ view: "raft" });

@@ -1,6 +1,6 @@
 // The first page of the file of the course: a link to each lesson, and to each of its steps.
 import { get, useAnswer } from "../api";
-import { link } from "../route";
+import { link, route } from "../route";
 import type { Part, Simulation } from "../types";
 import { Emphasised } from "./Caption";
 import { mainParts, titleOf } from "./guide";
@@ -34,6 +34,11 @@ export function Contents() {
   return (
     <div class="contents">
       <h1>Raft, step by step</h1>
+      {route.value.run && (
+        <p class="notice inconclusive" role="alert">
+          This course has no lesson “{route.value.run}”. Choose one of those below.
+        </p>
+      )}
       <p>
         How several computers agree, although some of them crash. The course starts from nothing. Every picture was
         recorded from libraft, a Raft library in production use, in a simulation by rehome.

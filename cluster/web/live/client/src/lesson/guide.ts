@@ -48,6 +48,9 @@ export function placeOf(playback: Playback | null): Place | undefined {
   );
 }
 
+/** Whether the user's actions have replaced the lesson at this moment. */
+export const isTakenOver = ({ simulation, now, step }: Place) => !!simulation?.actions && now > step.at_us;
+
 /** The parts in the order of reading, without the further branches of each. */
 export const mainParts = (all: Part[]) => all.filter((part) => part.part === 0 || part.policy);
 
@@ -155,12 +158,14 @@ export function toggleFullScreen() {
   else if (document.fullscreenEnabled) document.documentElement.requestFullscreen();
 }
 
-/** What a key does in a lesson. Beside the time bar, whose keys the arrows are, only those of a remote count. */
+/** What a key does in a lesson. Beside the time bar, whose keys the arrows are, only those of a remote and
+ * the answers to a question count. */
 export function lessonKey(key: string, place: Place, onStage: boolean): (() => void) | undefined {
   const guide = new Guide(place);
   const remote: Record<string, () => void> = { PageDown: guide.next, PageUp: guide.back };
+  const isAnswer = /^[1-9]$/.test(key) && !isTakenOver(place) && Number(key) <= (place.step.choices?.length ?? 0);
+  if (isAnswer) return () => guide.choose(Number(key));
   if (!onStage) return remote[key];
-  if (/^[1-9]$/.test(key)) return () => guide.choose(Number(key));
 
   return { ...remote, ArrowRight: guide.next, " ": guide.next, ArrowLeft: guide.back, f: toggleFullScreen }[key];
 }

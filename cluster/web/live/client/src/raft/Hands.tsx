@@ -69,6 +69,9 @@ function nextWrite({ site, frame, playback }: Props): [number: string, value: nu
   return [number, `${value}` === number ? value + 1 : value];
 }
 
+/** Whether the rarer actions are shown. It stays so from one node to the next. */
+const showsMore = signal(false);
+
 function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
   const { name } = node;
   const member = site.processes.find((m) => m.name === name);
@@ -83,51 +86,79 @@ function NodeActions({ site, frame, playback, node }: Props & { node: Node }) {
   const noTimer = (node.role === "leader" || node.role === "standby") && `a ${node.role} has no election timer`;
   const noCuts = !session.value?.cuts && "this needs rehome up --backend netns";
   const [number, value] = nextWrite({ site, frame, playback });
-  const button = (label: string, words: string[], lacks?: string | false) => (
-    <Action playback={playback} label={label} words={words} lacks={lacks} />
+  const button = (label: string, words: string[], lacks?: string | false, asks?: string | false) => (
+    <Action playback={playback} label={label} words={words} lacks={lacks} asks={asks} />
   );
+  const others = site.processes.filter((m) => m !== member && m.kind === "node");
   return (
     <>
-      <div class="actions">
-        {button("Kill", ["kill", name, "--how", "crash", "--no-wait"], node.role === "down" && stopped)}
-        {button("Hang", ["kill", name, "--how", "hang", "--no-wait"], stopped)}
-        {button(
-          node.isolated && !node.stopped ? "Reconnect" : "Restart",
-          ["start", name, "--no-wait"],
-          nothingToStart(member, playback.present),
-        )}
-        {button(
-          "Isolate",
-          ["kill", name, "--how", "unplug", "--no-wait"],
-          noCuts || stopped || (node.isolated && `${name} is isolated`),
-        )}
-        {button("Time out", ["raft", "timeout", name], idle || noTimer)}
+      <div class="actions use">
+        <span>Use</span>
         <Action
           playback={playback}
           label="Write"
           words={["forward", number, `${value}`, "--node", name, "--no-wait"]}
           lacks={idle}
+          asks={sentValue.value === 0 && `Each Write forwards the calls of ${number} to another number.`}
           before={() => {
             sentValue.value = value;
           }}
         />
         {button("Local read", ["forward", number, "--node", name, "--read", "local"], idle)}
         {button("Linearizable read", ["forward", number, "--node", name, "--read", "linearizable"], idle)}
-        {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle)}
-        {button(spare ? "Add" : "Remove", ["raft", spare ? "add" : "remove", name, "--no-wait"], spare && stopped)}
       </div>
+      <div class="actions harm">
+        <span>Break</span>
+        {button("Kill", ["kill", name, "--how", "crash", "--no-wait"], node.role === "down" && stopped)}
+        {button(
+          "Isolate",
+          ["kill", name, "--how", "unplug", "--no-wait"],
+          noCuts || stopped || (node.isolated && `${name} is isolated`),
+        )}
+        {button("Time out", ["raft", "timeout", name], idle || noTimer)}
+        <span class="mend">
+          {button(
+            node.isolated && !node.stopped ? "Reconnect" : "Restart",
+            ["start", name, "--no-wait"],
+            nothingToStart(member, playback.present),
+          )}
+        </span>
+      </div>
+      <details
+        open={showsMore.value}
+        onToggle={(e) => {
+          showsMore.value = e.currentTarget.open;
+        }}
+      >
+        <summary>More: hang, cut, snapshot, members</summary>
+        <div class="actions harm">
+          {button("Hang", ["kill", name, "--how", "hang", "--no-wait"], stopped)}
+          <Cuts key={name} playback={playback} member={member} others={others} />
+        </div>
+        <div class="actions">
+          {button("Snapshot", ["raft", "snapshot", name, "--no-wait"], idle, `${name} will drop its older entries.`)}
+          {button(
+            "Add",
+            ["raft", "add", name, "--no-wait"],
+            spare ? stopped : `${name} is a member`,
+            `${name} will become a member of the cluster.`,
+          )}
+          <span class="harm">
+            {button(
+              "Remove",
+              ["raft", "remove", name, "--no-wait"],
+              spare && `${name} is a spare`,
+              `${name} will leave the cluster, and serve no phones.`,
+            )}
+          </span>
+        </div>
+      </details>
       {unplugged && (
         <p class="soft">
           {unplugged}, so no client reaches it. To write and read at a node that is cut off, press Reconnect, and then
-          Cut.
+          Cut, under More.
         </p>
       )}
-      <Cuts
-        key={name}
-        playback={playback}
-        member={member}
-        others={site.processes.filter((m) => m !== member && m.kind === "node")}
-      />
     </>
   );
 }
@@ -149,17 +180,6 @@ function Decoded({ site, frame, playback, message }: Props & { message: Message 
   );
   return (
     <>
-      <p>
-        <b>{TYPES[message.type]}</b>, {fateOf(message, frame.at_us)}
-        {message.copy_of && ", a copy"}
-      </p>
-      <p class="fields">
-        {Object.entries({ ...(message.term > 0 && { term: message.term }), ...message.fields }).map(([key, value]) => (
-          <code key={key}>
-            {names[key] ?? key} <b>{key === "granted" ? `${value === 1}` : value}</b>
-          </code>
-        ))}
-      </p>
       {playback.drives && isRead(message) && <p class="soft">Only a cut can hold this message back.</p>}
       {playback.drives && !isRead(message) && (
         <div class="actions">
@@ -175,6 +195,17 @@ function Decoded({ site, frame, playback, message }: Props & { message: Message 
           </select>
         </div>
       )}
+      <p>
+        <b>{TYPES[message.type]}</b>, {fateOf(message, frame.at_us)}
+        {message.copy_of && ", a copy"}
+      </p>
+      <p class="fields">
+        {Object.entries({ ...(message.term > 0 && { term: message.term }), ...message.fields }).map(([key, value]) => (
+          <code key={key}>
+            {names[key] ?? key} <b>{key === "granted" ? `${value === 1}` : value}</b>
+          </code>
+        ))}
+      </p>
     </>
   );
 }

@@ -1,6 +1,7 @@
 // The logs of all nodes, one above the other: the newest entries, and those where the logs begin to differ.
 import { useState } from "preact/hooks";
 import type { FrameProps, RaftView } from "../types";
+import type { Blame } from "./blame";
 import { leaderOf, type Node, termAt, termColour } from "./nodes";
 import { useSize } from "./size";
 
@@ -60,10 +61,11 @@ interface CellProps {
   /** What the leader knows of this node. */
   progress?: { match: number; next: number };
   ghosts: boolean;
+  blamed: boolean;
   point: () => void;
 }
 
-function Cell({ view, node, index, progress, ghosts, point }: CellProps) {
+function Cell({ view, node, index, progress, ghosts, blamed, point }: CellProps) {
   const state = stateOf(node, index);
   const term = termAt(node.log, index);
   const ghost = ghosts && termAt(node.dropped, index);
@@ -71,6 +73,7 @@ function Cell({ view, node, index, progress, ghosts, point }: CellProps) {
     index === view.conflict_at && "conflict",
     index === view.differs_at && "differs",
     index === commitOf(node) && "commit",
+    blamed && "blamed",
   ];
   return (
     <td class={classes.filter(Boolean).join(" ")} title={describe(view, node, index)} onPointerEnter={point}>
@@ -117,7 +120,7 @@ function Key({ view, nodes, indexes, ghosts }: { view: RaftView; nodes: Node[]; 
   );
 }
 
-export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
+export function Logs({ site, frame, nodes, blame }: FrameProps & { nodes: Node[]; blame: Blame }) {
   const { ref, width } = useSize();
   const [pointed, setPointed] = useState<[node: number, index: number]>();
   const view = frame.raft;
@@ -129,7 +132,12 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
   const digits = `${last}`.length;
   const cell = Math.max(CELL, 7 * digits + 4);
   const label = Math.max(LABEL, 13 * digits + 72);
-  const pinned = [view.conflict_at, view.differs_at, ...nodes.filter(hasGhosts).map((node) => node.dropped.first)];
+  const pinned = [
+    ...blame.entries,
+    view.conflict_at,
+    view.differs_at,
+    ...nodes.filter(hasGhosts).map((node) => node.dropped.first),
+  ];
   const columns = columnsOf(
     Math.floor((width - label) / cell),
     last,
@@ -162,7 +170,8 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
             {nodes.map((node, row) => (
               <tr key={node.name} class={node.stopped || node.role === "spare" ? "aside" : ""}>
                 <th>
-                  <b>{node.name}</b> <span class={node.tone}>{node.role}</span>
+                  <b>{node.name}</b>{" "}
+                  <span class={blame.nodes.includes(node.name) ? "fail" : node.tone}>{node.role}</span>
                   <small>
                     commit {commitOf(node)}, last {lastOf(node)}
                   </small>
@@ -176,6 +185,7 @@ export function Logs({ site, frame, nodes }: FrameProps & { nodes: Node[] }) {
                       {...{ view, node, index }}
                       progress={leader?.followers[node.name]}
                       ghosts={hasGhosts(node)}
+                      blamed={blame.entries.includes(index)}
                       point={() => setPointed([row, index])}
                     />
                   ),

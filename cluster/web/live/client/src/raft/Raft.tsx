@@ -5,13 +5,17 @@ import { News } from "../News";
 import type { Playback } from "../playback";
 import type { FrameProps } from "../types";
 import { duration, isRaftOnly } from "../words";
+import { useBlame, withBreaches } from "./blame";
+import { isGuided, showsExtra } from "./extras";
 import { Hands, InFlight } from "./Hands";
+import { Headline } from "./Headline";
 import { Logs } from "./Logs";
 import { nodesOf } from "./nodes";
 import { Phone } from "./Phone";
 import { Requests } from "./Requests";
 import { Ring } from "./Ring";
 import { SpaceTime } from "./SpaceTime";
+import { Steps } from "./Steps";
 
 function LastStep({ frame }: FrameProps) {
   const { step, step_us } = frame.raft;
@@ -25,9 +29,30 @@ function LastStep({ frame }: FrameProps) {
   );
 }
 
-export function Raft(props: FrameProps & { playback: Playback }) {
+function Story(props: FrameProps & { playback: Playback }) {
   const { frame, playback } = props;
+  return (
+    <section class="story">
+      {playback.traced.value && <h2>In flight</h2>}
+      {playback.traced.value && <InFlight {...props} />}
+      <h2>Votes and catch-ups</h2>
+      <News
+        items={withBreaches(frame.raft_news, playback.breaches.value, frame.at_us)}
+        cut={frame.raft_news_cut}
+        frame={frame}
+        at={playback.at.value}
+        seek={playback.pauseAt}
+        precise
+      />
+      <LastStep {...props} />
+    </section>
+  );
+}
+
+export function Raft(props: FrameProps & { playback: Playback }) {
+  const { site, frame, playback } = props;
   const nodes = nodesOf(frame);
+  const blame = useBlame(props);
   useLayoutEffect(
     () => () => {
       playback.messagesSpan = 0;
@@ -35,33 +60,46 @@ export function Raft(props: FrameProps & { playback: Playback }) {
     [playback],
   );
 
+  const hasTime = showsExtra(playback, "time");
+  const hasSteps = isGuided(playback) && playback.simulation.value?.exercise;
+  const hasPhone = showsExtra(playback, "phones") && !isRaftOnly(site);
+  const hasVotes = showsExtra(playback, "votes");
+  const hasSide = hasSteps || hasPhone || hasVotes;
+  const isRoomy = !hasTime && nodes.length <= 3; // more logs need a column of their own
+  if (!hasTime) playback.messagesSpan = site.election_timeout_us; // else SpaceTime asks for its own span
+
   return (
-    <div class="raft">
+    <div class={`raft ${isRoomy ? "roomy" : ""} ${hasSide ? "" : "two-columns"}`}>
+      <Headline {...props} nodes={nodes} breach={blame.breach} />
       <section class="nodes">
         <h2>
           Nodes
-          {!!playback.present?.faults.length && !whyNot() && (
-            <Action playback={playback} label="Heal all" words={["heal", "--no-wait"]} />
+          {!whyNot() && (
+            <Action
+              playback={playback}
+              label="Heal all"
+              words={["heal", "--no-wait"]}
+              lacks={!playback.present?.faults.length && "nothing is broken"}
+            />
           )}
         </h2>
-        <Ring {...props} nodes={nodes} />
+        <Ring {...props} nodes={nodes} blame={blame} />
+      </section>
+      <section class="controls-of-node">
         <Hands {...props} />
         {frame.raft.requests.length > 0 && <Requests frame={frame} />}
       </section>
-      <div class="column">
-        <Logs {...props} nodes={nodes} />
-        <SpaceTime {...props} nodes={nodes} />
+      <div class="column middle">
+        <Logs {...props} nodes={nodes} blame={blame} />
+        {hasTime && <SpaceTime {...props} nodes={nodes} blame={blame} />}
       </div>
-      <div class="column">
-        {!isRaftOnly(props.site) && <Phone {...props} nodes={nodes} />}
-        <section class="story">
-          {playback.traced.value && <h2>In flight</h2>}
-          {playback.traced.value && <InFlight {...props} />}
-          <h2>Votes and catch-ups</h2>
-          <News items={frame.raft_news} cut={frame.raft_news_cut} frame={frame} seek={playback.pauseAt} precise />
-          <LastStep {...props} />
-        </section>
-      </div>
+      {hasSide && (
+        <div class="column side">
+          {hasSteps && <Steps {...props} />}
+          {hasPhone && <Phone {...props} nodes={nodes} />}
+          {hasVotes && <Story {...props} />}
+        </div>
+      )}
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // The nodes in a ring, with their election timers, the links between them, and the messages on their way.
 import type { Playback } from "../playback";
 import type { Fault, FrameProps, Message } from "../types";
+import type { Blame } from "./blame";
 import { inFlight, kindOf, lostAt, nameOf, progressOf } from "./flight";
 import { chosen, type Node, termColour, timeLeft } from "./nodes";
 import { useSize } from "./size";
@@ -38,7 +39,15 @@ const pressable = (pressed: boolean, press: () => void) => ({
   onKeyDown: (e: KeyboardEvent) => e.key === "Enter" && press(),
 });
 
-function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radius: number; now: number }) {
+interface ServerProps {
+  node: Node;
+  at: Point;
+  radius: number;
+  now: number;
+  blamed: boolean;
+}
+
+function Server({ node, at: [x, y], radius, now, blamed }: ServerProps) {
   const left = timeLeft(node, now);
   const pressed = chosen.value.node === node.name;
   const small = radius < 35;
@@ -46,13 +55,14 @@ function Server({ node, at: [x, y], radius, now }: { node: Node; at: Point; radi
   const vote = whom && `${small ? "vote:" : "voted for"} ${whom}`;
   return (
     <g
-      class={`node ${node.tone} ${node.role} ${node.isolated ? "isolated" : ""} ${small ? "small" : ""}`}
+      class={`node ${node.tone} ${node.role} ${node.isolated ? "isolated" : ""} ${small ? "small" : ""} ${blamed ? "blamed" : ""}`}
       transform={`translate(${x} ${y})`}
       aria-label={`${node.name}: ${node.role}, term ${node.raft.term}`}
       {...pressable(pressed, () => {
-        chosen.value = pressed ? {} : { node: node.name };
+        chosen.value = { node: node.name };
       })}
     >
+      {blamed && <circle class="halo" r={radius + 4} />}
       <circle class="body" r={radius - 4} />
       {left !== undefined && (
         <circle class="timer" r={radius} pathLength={1} stroke-dasharray={`${left} 1`} transform="rotate(-90)" />
@@ -109,6 +119,22 @@ function Packet({ message, at: [x, y], choose }: { message: Message; at: Point; 
   );
 }
 
+/** A message that has helped to break a rule. It has arrived, so its whole way is drawn. */
+function Culprit({ message, from, to, radius }: { message: Message; from: Point; to: Point; radius: number }) {
+  const at = (share: number) => along(from, to, radius + 6, share);
+  const degrees = (Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI;
+  return (
+    <g class="culprit">
+      <title>{nameOf(message)}</title>
+      <path d={`M${at(0)}L${at(1)}`} />
+      <path d="M-9-6l9 6l-9 6" transform={`translate(${at(1)}) rotate(${degrees})`} />
+      <text transform={`translate(${at(0.5)})`} y={4}>
+        {kindOf(message) === "granted" ? "vote" : message.text}
+      </text>
+    </g>
+  );
+}
+
 /** The directions in which a fault cuts the visible network. */
 function cutsOf(fault: Fault): [string, string][] {
   if (fault.kind !== "partition" && fault.kind !== "one_way") return [];
@@ -154,7 +180,13 @@ function Links({ places, cuts, radius }: { places: Map<string, Point>; cuts: Set
   );
 }
 
-export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: Playback; nodes: Node[] }) {
+export function Ring({
+  site,
+  frame,
+  playback,
+  nodes,
+  blame,
+}: FrameProps & { playback: Playback; nodes: Node[]; blame: Blame }) {
   const now = frame.at_us;
   const size = useSize();
   const height = Math.min(Math.max(LOWEST, (WIDTH * size.height) / (size.width || 1)), HIGHEST);
@@ -175,8 +207,19 @@ export function Ring({ site, frame, playback, nodes }: FrameProps & { playback: 
       <svg viewBox={`0 0 ${WIDTH} ${height}`} aria-label="The nodes and their messages">
         <Links places={places} cuts={cutsAmong(nodes, frame.faults)} radius={radius} />
         {nodes.map((node) => (
-          <Server key={node.name} node={node} at={places.get(node.name) ?? [0, 0]} radius={radius} now={now} />
+          <Server
+            key={node.name}
+            node={node}
+            at={places.get(node.name) ?? [0, 0]}
+            radius={radius}
+            now={now}
+            blamed={blame.nodes.includes(node.name)}
+          />
         ))}
+        {blame.messages.map((m) => {
+          const [from, to] = [places.get(m.from), places.get(m.to)];
+          return from && to && <Culprit key={m.number} message={m} {...{ from, to, radius }} />;
+        })}
         {lost.map((m) => {
           const at = between(m.from, m.to, progressOf(m, now));
           return at && <path key={m.number} class="lost" d={`M${at}m-5-5l10 10m0-10l-10 10`} />;

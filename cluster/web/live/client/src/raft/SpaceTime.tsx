@@ -6,6 +6,7 @@ import { Key } from "../Key";
 import type { Playback } from "../playback";
 import type { FrameProps, Message } from "../types";
 import { duration } from "../words";
+import type { Blame } from "./blame";
 import { fateOf, isBallot, kindOf, lostAt, nameOf, progressOf } from "./flight";
 import { chosen, type Node } from "./nodes";
 import { useSize } from "./size";
@@ -34,13 +35,14 @@ interface ArrowProps {
   now: number;
   x: (us: number) => number;
   y: (node: string) => number;
+  blamed: boolean;
   choose: () => void;
 }
 
 const hasFailed = (m: Message, now: number) =>
   m.number && !["received", "in flight", "delayed"].includes(fateOf(m, now));
 
-function Arrow({ message: m, now, x, y, choose }: ArrowProps) {
+function Arrow({ message: m, now, x, y, blamed, choose }: ArrowProps) {
   const lost = lostAt(m);
   const due = m.delayed_until_us ?? m.due_us ?? m.sent_us;
   const end = Math.min(now, lost ?? m.received_us ?? due);
@@ -48,7 +50,7 @@ function Arrow({ message: m, now, x, y, choose }: ArrowProps) {
   const tip = [x(end), y(m.from) + share * (y(m.to) - y(m.from))];
   return (
     <g
-      class={`arrow ${kindOf(m)} ${m.number && chosen.value.message === m.number ? "chosen" : ""}`}
+      class={`arrow ${kindOf(m)} ${m.number && chosen.value.message === m.number ? "chosen" : ""} ${blamed ? "blamed" : ""}`}
       onPointerDown={choose}
     >
       <title>{`${nameOf(m)} (term ${m.term})`}</title>
@@ -66,7 +68,11 @@ function Arrow({ message: m, now, x, y, choose }: ArrowProps) {
   );
 }
 
-export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback; nodes: Node[] }) {
+export function SpaceTime({
+  nodes,
+  blame,
+  ...props
+}: FrameProps & { playback: Playback; nodes: Node[]; blame: Blame }) {
   const { site, frame, playback } = props;
   const { ref, width, height: room } = useSize();
   const [choice, setChoice] = useState<number>();
@@ -112,6 +118,7 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
             <Arrow
               key={m.number ?? i}
               {...{ message: m, now, x, y }}
+              blamed={blame.messages.some((one) => one.number === m.number)}
               choose={() => {
                 playback.pauseAt(Math.min(now, m.sent_us + ((m.due_us ?? m.sent_us) - m.sent_us) / 2));
                 chosen.value = { message: m.number };
@@ -121,7 +128,11 @@ export function SpaceTime({ nodes, ...props }: FrameProps & { playback: Playback
           {frame.terms.map(
             (term) =>
               term.at_us >= from && (
-                <g key={term.term} class="won" transform={`translate(${x(term.at_us)} ${y(term.leader)})`}>
+                <g
+                  key={`${term.term} ${term.leader}`}
+                  class={term.term === blame.breach?.term ? "won blamed" : "won"}
+                  transform={`translate(${x(term.at_us)} ${y(term.leader)})`}
+                >
                   <title>{`${term.leader} wins term ${term.term}`}</title>
                   <circle r={7} />
                   <text y={3.5}>{term.term}</text>
