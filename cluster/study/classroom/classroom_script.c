@@ -64,9 +64,12 @@ void classroom_script_deinit(struct classroom_script *s)
 
 struct scenario_sim_options classroom_script_options(const struct classroom_script *s)
 {
+    /* An exercise has the same checks here as its file has in a terminal. */
+    const enum audit_scope audit = scenario_is_exercise(&s->scenario) ? AUDIT_SAFETY : AUDIT_NONE;
     return (struct scenario_sim_options){.scenario = &s->scenario,
                                          .trigger = &s->scenario.triggers[0],
                                          .seed = s->seed,
+                                         .audit = audit,
                                          .quiet = true};
 }
 
