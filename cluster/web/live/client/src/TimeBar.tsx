@@ -109,7 +109,12 @@ export function TimeBar({ playback, view, ...frameProps }: FrameProps & { playba
           {live || playback.playing.value ? "Pause" : "Play"}
         </button>
         {view === "raft" && <Steps playback={playback} plain={plain} />}
-        <button type="button" class="to-end" aria-pressed={live && !playback.isCutOff} onClick={() => playback.follow()}>
+        <button
+          type="button"
+          class="to-end"
+          aria-pressed={live && !playback.isCutOff}
+          onClick={() => playback.follow()}
+        >
           {playback.recorded || playback.simulated || playback.isCutOff ? "End" : "● Live"}
         </button>
         <Moment {...frameProps} playback={playback} live={live} />
