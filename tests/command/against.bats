@@ -132,6 +132,14 @@ END
     holds '.notes | join(" ") | test("builds differ.*1 row of A is left out.*1 row of B is left out")'
 }
 
+@test "against: a setting of the command line may replace one in which the parts differ" {
+    sed -i 's/parts: .*/parts: [{title: near, set: [link_latency=1ms]}, {title: far, set: [link_latency=9ms]}]}/' mine.yaml
+    sweep before --seeds 1
+    sweep after --seeds 1 --vary link_latency=9ms
+    run -0 --separate-stderr "$REHOME" report before --against after --json
+    holds '[.rows[].settings.link_latency] == ["1ms", "9ms"] and .settings_that_differ == {"link_latency": {"a": "1ms", "b": "9ms"}}'
+}
+
 @test "against: the folder of an older sweep opens, which has no sweep.json" {
     tar -xf "$BATS_TEST_DIRNAME/../compat/sweep-1.tar.xz"
     "$REHOME" sweep election-timeout --vary raft.voters=3,5 --vary link_latency=1ms,5ms --seeds 1..3 --jobs 1 --quiet --report new >/dev/null

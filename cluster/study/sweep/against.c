@@ -31,8 +31,8 @@ static const json_t *value_of(const struct sweep_stored_row *row, const char *na
     return value != NULL ? value : json_object_get(row->played, name);
 }
 
-static bool belong_together(const struct sweep_stored_row *a, const struct sweep_stored_row *b,
-                            json_t *varied)
+static bool agree(const struct sweep_stored_row *a, const struct sweep_stored_row *b,
+                  json_t *varied)
 {
     for (void *at = json_object_iter(varied); at != NULL; at = json_object_iter_next(varied, at)) {
         const char *name = json_object_iter_key(at);
@@ -40,47 +40,82 @@ static bool belong_together(const struct sweep_stored_row *a, const struct sweep
             return false;
         }
     }
-    return strcmp(a->backend, b->backend) == 0;
+    return true;
 }
 
-static void add_pair(struct against *c, const struct sweep_stored_row *own,
-                     const struct sweep_stored_row *other)
+/* A pair with only the row's part, and its place there. */
+static struct against_pair place_of(const struct sweep_stored *s,
+                                    const struct sweep_stored_row *row)
 {
-    const struct sweep_stored_part *part = c->layout->parts;
-    while (own->variant >= part->first + part->variants_n) {
+    const struct sweep_stored_part *part = s->parts;
+    while (row->variant >= part->first + part->variants_n) {
         part++;
     }
 
-    const size_t side = (size_t)(c->layout - c->sweeps);
-    const uint32_t nth = own->variant - part->first;
+    const uint32_t nth = row->variant - part->first;
     const uint32_t across = max(part->axes[0].n, 1u);
-    struct against_pair *pair = &c->pairs[c->pairs_n++];
-    *pair = (struct against_pair){.part = part, .at = {nth % across, nth / across}};
-    pair->rows[side] = own;
-    pair->rows[1 - side] = other;
-    c->has_real = c->has_real || strcmp(own->backend, "sim") != 0;
+    return (struct against_pair){.part = part, .at = {nth % across, nth / across}};
 }
 
-/* Two parts may have rows with the same settings, so a row is taken only once. */
-static void find_pairs(struct against *c)
+static bool is_same_place(struct against_pair a, struct against_pair b)
 {
-    const struct sweep_stored *own = c->layout;
-    const struct sweep_stored *other = &c->sweeps[own == c->sweeps];
-    bool taken[SWEEP_ROWS_MAX * SWEEP_SIDES] = {0};
-    json_t *varied = json_object();
-    sweep_stored_varied(own, varied);
-    sweep_stored_varied(other, varied);
+    bool same = strcmp(a.part->title, b.part->title) == 0 && a.part->axes_n == b.part->axes_n;
+    for (uint32_t i = 0; same && i < a.part->axes_n; i++) {
+        const struct setting *x = &a.part->axes[i], *y = &b.part->axes[i];
+        same = strcmp(x->name, y->name) == 0 && strcmp(x->values[a.at[i]], y->values[b.at[i]]) == 0;
+    }
+    return same;
+}
 
-    for (const struct sweep_stored_row *row = own->rows; row < own->rows + own->rows_n; row++) {
-        for (uint32_t i = 0; i < other->rows_n; i++) {
-            if (!taken[i] && belong_together(row, &other->rows[i], varied)) {
-                taken[i] = true;
-                add_pair(c, row, &other->rows[i]);
-                break;
+struct matching {
+    const struct sweep_stored *own, *other;
+    const struct sweep_stored_row *partners[SWEEP_ROWS_MAX * SWEEP_SIDES]; /* of the own rows */
+    bool taken[SWEEP_ROWS_MAX * SWEEP_SIDES];
+};
+
+/* Find partners by their place, or else by the settings `varied`. Two parts may have rows with the
+ * same settings, so a row is taken only once. */
+static void match(struct matching *m, json_t *varied_or_null)
+{
+    for (uint32_t i = 0; i < m->own->rows_n; i++) {
+        const struct sweep_stored_row *a = &m->own->rows[i];
+        for (uint32_t k = 0; k < m->other->rows_n && m->partners[i] == NULL; k++) {
+            const struct sweep_stored_row *b = &m->other->rows[k];
+            const bool fits = varied_or_null != NULL
+                                  ? agree(a, b, varied_or_null)
+                                  : is_same_place(place_of(m->own, a), place_of(m->other, b));
+
+            if (fits && !m->taken[k] && strcmp(a->backend, b->backend) == 0) {
+                m->taken[k] = true;
+                m->partners[i] = b;
             }
         }
     }
+}
+
+static void find_pairs(struct against *c)
+{
+    const size_t side = (size_t)(c->layout - c->sweeps);
+    struct matching m = {.own = c->layout, .other = &c->sweeps[1 - side]};
+    if (m.own->json != NULL && m.other->json != NULL) {
+        match(&m, NULL);
+    }
+
+    json_t *varied = json_object();
+    sweep_stored_varied(m.own, varied);
+    sweep_stored_varied(m.other, varied);
+    match(&m, varied);
     json_decref(varied);
+
+    for (uint32_t i = 0; i < m.own->rows_n; i++) {
+        if (m.partners[i] != NULL) {
+            struct against_pair *pair = &c->pairs[c->pairs_n++];
+            *pair = place_of(m.own, &m.own->rows[i]);
+            pair->rows[side] = &m.own->rows[i];
+            pair->rows[1 - side] = m.partners[i];
+            c->has_real = c->has_real || strcmp(m.partners[i]->backend, "sim") != 0;
+        }
+    }
 }
 
 struct measure_change against_change(const struct against_pair *pair, uint32_t figure)

@@ -1,8 +1,8 @@
 /* against: compares two stored sweeps, A and B, row by row.
  *
- * Two rows belong together if they have the same backend, and agree in every setting that either
- * sweep varies. Whatever else differs between them, such as a setting that was held fixed, is
- * part of what is being compared, and is named. */
+ * Two rows of a backend belong together if they have the same labels in parts of the same title, or
+ * else agree in every setting that either sweep varies. Whatever else differs between them, such as
+ * a setting that was held fixed, is part of what is being compared, and is named. */
 #ifndef CLUSTER_STUDY_SWEEP_AGAINST_H
 #define CLUSTER_STUDY_SWEEP_AGAINST_H
 
