@@ -30,11 +30,13 @@ const struct options_spec command_sweep_spec = {
            "report --against` compares two sweeps. The supplied "
            "experiments are election-timeout (Figure 16 of the Raft paper), election-disks, "
            "commit-latency, slow-disks, slow-follower, packet-loss, pre-vote, handover, "
-           "reads and keepalive.\n\n"
+           "reads, keepalive, throughput, batching and catch-up.\n\n"
            "A SETTING is a field of the topology (raft.election_timeout, raft.election_spread, "
            "raft.heartbeat, raft.pre_vote, raft.fast_failover, raft.reads, raft.voters, "
+           "raft.commands_per_entry, "
            "phones.1.count), of "
-           "the scenario (link_latency, trigger, topology), of all faults of a kind "
+           "the scenario (writes, clients, raft_batch, link_latency, trigger, topology), of all "
+           "faults of a kind "
            "(slow.latency), or of one fault (faults.2.for).",
     .rows = {{"vary", 0, "SETTING=VALUES...",
               "the values to try, with commas; a single one only sets it", NULL, vary},

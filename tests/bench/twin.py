@@ -3,7 +3,8 @@
 
 The outcome is the verdict, whether another leader was elected, and whether service returned before the heal. It must be that of most
 trials on both sides. The row's figure is the median, and must agree within 25 % or 20 ms. A row may differ only if the simulation
-says so in a note. This needs root, /dev/fuse, and a machine that is otherwise idle.
+says so in a note. The rows `load:` play the experiments under load, where a link or a disk is the bound. In them the simulation, real
+processes and the formula must agree within 10 %. This needs root, /dev/fuse, and a machine that is otherwise idle.
 
     tests/bench/twin.py 'disk_slow|loss' --real-trials 5
 """
@@ -11,6 +12,7 @@ import argparse
 import collections
 import csv
 import functools
+import json
 import os
 import re
 import statistics
@@ -21,9 +23,11 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
-PROGRAM = os.environ.get("REHOME", Path(__file__).resolve().parents[2] / "rehome")
+ROOT = Path(__file__).resolve().parents[2]
+PROGRAM = os.environ.get("REHOME", ROOT / "rehome")
 LASTS_S = 10
 SHARE = 0.25
+LOAD_SHARE = 0.10
 NOISE_MS = 20  # computation takes no virtual time
 COSTS = ("phones_cost_ms", "agents_cost_ms", "callers_cost_ms")
 
@@ -49,8 +53,14 @@ class Row:
     faults: tuple[str, ...]  # half a second apart
     topology: str = "small"
     client: str = ""  # lines for the scenario
+    experiment: str = ""  # a supplied one that is played in place of the faults
+    settings: tuple[str, ...] = ()  # of that experiment
 
     def scenario(self) -> str:
+        if self.experiment:
+            text = (ROOT / "deploy/experiments" / f"{self.experiment}.yaml").read_text(encoding="utf-8")
+            return text.partition("  parts:\n")[0]
+
         lines = (f"  - {{at: {n / 2}s, for: {LASTS_S - n / 2}s, fault: {fault}}}\n" for n, fault in enumerate(self.faults))
         return SCENARIO.format(topology=self.topology, client=self.client, faults="".join(lines))
 
@@ -69,6 +79,10 @@ def slow_followers(latency: str) -> tuple[str, ...]:
 
 def of_client(figure: str, fault: str, read: str = "linearizable") -> Row:
     return Row(f"{figure.split('_')[0]}: {fault}", figure, (fault,), client=f"writes: 20\nreads: 20\nread: {read}\n")
+
+
+def of_load(experiment: str, figure: str, *settings: str) -> Row:
+    return Row(f"load: {experiment} {figure}, {' '.join(settings)}", figure, (), experiment=experiment, settings=settings)
 
 
 FAR = 'slow, target: "all:nodes", latency: 20ms'
@@ -112,6 +126,15 @@ ROWS = [
     of_client("read_p50_ms", FAR),
     of_client("read_max_ms", "hang, target: pub"),
     of_client("stale_max_ms", 'partition, sides: "pub / sub1,sub2"', "local"),
+    of_load("throughput", "write_p50_ms", "writes=500", "raft.commands_per_entry=1"),
+    of_load("throughput", "writes_per_s", "writes=1200", "raft.commands_per_entry=1"),
+    of_load("throughput", "write_p50_ms", "writes=1200"),
+    of_load("batching", "writes_per_s", "clients=10", "raft_batch=1", "raft.commands_per_entry=1"),
+    of_load("batching", "writes_per_s", "clients=100", "raft_batch=1", "raft.commands_per_entry=10"),
+    of_load("batching", "writes_per_s", "clients=100", "raft.commands_per_entry=1"),
+    of_load("batching", "writes_per_s", "clients=100"),
+    of_load("catch-up", "catch_up_ms", "entries.count=800", "writes=0", "raft.snapshot_every=100000"),
+    of_load("catch-up", "catch_up_ms", "entries.count=800", "writes=400", "raft.snapshot_every=100000"),
 ]
 
 
@@ -145,6 +168,13 @@ def agree(simulated: Side, real: Side) -> bool:
     return simulated.outcome == real.outcome and abs(simulated.figure - real.figure) <= max(SHARE * real.figure, NOISE_MS)
 
 
+def compare_load(row: Row, simulated: Side, real: Side, formula: float | None) -> tuple[str, str]:
+    figures = [figure for figure in (simulated.figure, real.figure, formula) if figure is not None]
+    close = len(figures) == 3 and max(figures) - min(figures) <= LOAD_SHARE * max(figures)
+    line = f"| {row.name} | `{row.figure}` | {simulated}; {Side('formula', formula)} | {real} |"
+    return line, "agree" if close and simulated.outcome == real.outcome else "DIFFER"
+
+
 def compare(options: argparse.Namespace, row: Row) -> tuple[str, str]:
     """The row's line, and its result."""
     with tempfile.TemporaryDirectory() as scratch:
@@ -154,14 +184,19 @@ def compare(options: argparse.Namespace, row: Row) -> tuple[str, str]:
 
         command = [PROGRAM, "sweep", "./twin.yaml", "--seeds", f"1..{options.seeds}", "--jobs", "1", "--report", "out"]
         command += ["--backend", "netns", "--real-trials", str(options.real_trials)]
+        command += [word for setting in row.settings for word in ("--vary", setting)]
         done = subprocess.run(command, cwd=folder, env=dict(os.environ, REHOME_HOME=str(folder / "home")), capture_output=True, text=True, check=False)
         if done.returncode not in (0, 1, 3):
             return f"| {row.name} | {done.stderr.strip()} |", "NOT PLAYED"
 
         with open(folder / "out/trials.csv", encoding="utf-8", newline="") as file:
             trials = list(csv.DictReader(file))
+        predicted = json.loads((folder / "out/sweep.json").read_text(encoding="utf-8"))["rows"][0]["figures"][row.figure]
 
     simulated, real = (side_of(row, [trial for trial in trials if trial["backend"] == backend]) for backend in ("sim", "netns"))
+    if row.experiment:
+        return compare_load(row, simulated, real, predicted["formula"] if predicted["formula_holds"] else None)
+
     result = "agree"
     if not agree(simulated, real):
         result = "noted" if "note: the simulation" in done.stderr else "DIFFER"

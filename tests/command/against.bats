@@ -133,11 +133,11 @@ END
 }
 
 @test "against: a setting of the command line may replace one in which the parts differ" {
-    sed -i 's/parts: .*/parts: [{title: near, set: [link_latency=1ms]}, {title: far, set: [link_latency=9ms]}]}/' mine.yaml
+    sed -i 's/parts: .*/parts: [{title: near, set: [link_latency=1ms]}, {title: far, set: [link_latency=2ms]}]}/' mine.yaml
     sweep before --seeds 1
-    sweep after --seeds 1 --vary link_latency=9ms
+    sweep after --seeds 1 --vary link_latency=2ms
     run -0 --separate-stderr "$REHOME" report before --against after --json
-    holds '[.rows[].settings.link_latency] == ["1ms", "9ms"] and .settings_that_differ == {"link_latency": {"a": "1ms", "b": "9ms"}}'
+    holds '[.rows[].settings.link_latency] == ["1ms", "2ms"] and .settings_that_differ == {"link_latency": {"a": "1ms", "b": "2ms"}}'
 }
 
 @test "against: the folder of an older sweep opens, which has no sweep.json" {

@@ -105,6 +105,7 @@ page() {
 # bats test_tags=pages
 @test "the guide to load and experiments works as shown" {
     page docs/experiments.md
+    sed -n 's/^-\(  .*\)/\1/p' docs/experiments.md | grep -qxFf - node/replica/replica.c # the line to change
 }
 
 # bats test_tags=pages

@@ -384,3 +384,48 @@ END
     run -3 --separate-stderr "$REHOME" sweep ./mine.yaml --vary raft_latency=10ms,200ms --seeds 1..2 --report out --json
     holds '.warnings | length == 1 and (.[0] | test("^raft_latency 200ms: The timers are too short.*raft.election_timeout` to 1000ms"))'
 }
+
+# as_predicted FIGURE ROWS: the formula holds for so many rows of the last JSON, and is within a tenth of each.
+as_predicted() {
+    holds "[.rows[].figures.$1 | select(.formula_holds)] | length == $2 and all((.mean - .formula | fabs) <= 0.1 * .formula)"
+}
+
+# bats test_tags=full
+@test "sweep: throughput has its knee where the formula says, and charts the wait against the rate" {
+    run -0 --separate-stderr "$REHOME" sweep throughput --seeds 1 --report out --json
+    as_predicted writes_per_s 18
+    as_predicted write_p50_ms 14
+    holds '.warnings == [] and (.rows[5].figures | .writes_per_s.formula == 800 and .write_p50_ms.mean > 300)'
+    grep -q 'writes acknowledged a second.*mean by the formula' out/throughput-1-write_p50_ms-by-rate.svg
+
+    "$REHOME" report out --against out -o both.html
+    grep -q 'against the rate' both.html
+}
+
+@test "sweep: batching reaches the rates and waits of its formula" {
+    run -0 --separate-stderr "$REHOME" sweep batching --seeds 1 --json
+    as_predicted writes_per_s 23
+    as_predicted write_p50_ms 19
+    holds '.warnings == [] and ([.rows[3, 7].figures.commands_per_entry.mean] == [1, 10])'
+}
+
+@test "sweep: catch-up grows with the entries by the log, and not by a snapshot" {
+    run -0 --separate-stderr "$REHOME" sweep catch-up --vary entries.count=800 --vary writes=400 --seeds 1..3 --json
+    as_predicted catch_up_ms 1
+    holds '[.rows[].figures] | .[0].snapshots_installed.max == 0 and .[1].snapshots_installed.min > 0'
+    holds '[.rows[].figures.catch_up_ms] | .[0].min > 1000 and .[1].max < 700'
+
+    refused 'has no step' ./mine.yaml --vary entries.count=5
+}
+
+@test "sweep: a load that no link or disk bounds is outside what the simulation can know" {
+    run -0 --separate-stderr "$REHOME" sweep batching --vary writes=200 --vary link_latency=0ms,10ms --vary disk_slow.latency=1ms --seeds 1 --json
+    holds '.warnings | length == 1 and (.[0] | startswith("link_latency 0ms: this is outside what the simulation can know"))'
+    holds '[.rows[].figures.writes_per_s] | map(.formula_holds) == [false, true] and all(.mean > 190 and .mean < 210)'
+}
+
+@test "sweep: the worst and slowest trial of a rate is that with the lowest" {
+    run -0 "$REHOME" sweep batching --vary clients=10,100 --figures writes_per_s --seeds 1..3 --report out
+    lowest=$(jq '.rows[0].figures.writes_per_s | select(.min + 1 < .max) | .min' out/sweep.json | xargs -r printf %.3g)
+    [[ -n "$lowest" && "$output" =~ $'\n'10\ [^$'\n']*-\ +$lowest\ +100$'\n' && "$output" == *"slowest: clients 10, "*"is $lowest"$'\n'* ]]
+}

@@ -13,7 +13,9 @@
 
 static const cyaml_strval_t formulas[] = {{"election", EXPERIMENT_ELECTION},
                                           {"round_trip", EXPERIMENT_ROUND_TRIP},
-                                          {"read", EXPERIMENT_READ}};
+                                          {"read", EXPERIMENT_READ},
+                                          {"load", EXPERIMENT_LOAD},
+                                          {"catch_up", EXPERIMENT_CATCH_UP}};
 static const cyaml_strval_t stats[] = {{"mean", MEASURE_MEAN},
                                        {"median", MEASURE_P50},
                                        {"p99", MEASURE_P99},

@@ -17,7 +17,9 @@ enum experiment_formula {
     EXPERIMENT_NO_FORMULA,
     EXPERIMENT_ELECTION,
     EXPERIMENT_ROUND_TRIP,
-    EXPERIMENT_READ
+    EXPERIMENT_READ,
+    EXPERIMENT_LOAD,
+    EXPERIMENT_CATCH_UP
 };
 
 struct experiment_list {

@@ -185,8 +185,12 @@ static void put_axes(const struct sheet *sheet, const struct graph *g, const str
             sheet->bottom, sheet->right);
     put_axis_title(sheet, (struct graph_point){(LEFT + sheet->right) / 2.0, sheet->bottom + 45},
                    &g->x, x->log);
+
+    /* The upright title must fit the height of the axis. */
+    struct sheet upright = *sheet;
+    upright.width = sheet->bottom - sheet->top + 6 * MARGIN;
     fputs("<g transform='rotate(-90)'>", out);
-    put_axis_title(sheet, (struct graph_point){-(sheet->top + sheet->bottom) / 2.0, MARGIN + 2},
+    put_axis_title(&upright, (struct graph_point){-(sheet->top + sheet->bottom) / 2.0, MARGIN + 2},
                    &g->y, y->log);
     fputs("</g>", out);
 }

@@ -47,7 +47,7 @@ static const struct measure measures[] = {
     {LATENCY("read_max", "A reader's wait (a trial's worst)")},
     {AMOUNT("stale_reads_percent", "Stale reads", "%")},
     {LATENCY("stale_max", "Staleness of a read (a trial's worst)")},
-    {AMOUNT("writes_per_s", "Writes acknowledged", "writes a second")},
+    {AMOUNT("writes_per_s", "Writes acknowledged", "writes/s")},
     {AMOUNT("commands_per_entry", "Commands in an entry (a trial's mean)", "commands")},
     {AMOUNT("lag_p50", "Lag of the slowest follower (a trial's median)", "entries")},
     {AMOUNT("catch_up_ms", "Time until a node has caught up", "ms")},
@@ -200,6 +200,24 @@ int64_t measure_supported(const struct measure_sum *sum, enum measure_stat stat)
     static const uint32_t least[MEASURE_STATS] = {
         [MEASURE_P50] = 2, [MEASURE_P99] = 100, [MEASURE_P999] = 1000};
     return sum->n >= least[stat] ? sum->of[stat] : MEASURE_NONE;
+}
+
+static bool is_rate(uint32_t figure)
+{
+    return figure == measure_of("writes_per_s");
+}
+
+enum measure_stat measure_column(uint32_t figure, enum measure_stat column)
+{
+    return column == MEASURE_MAX && is_rate(figure) ? MEASURE_MIN : column;
+}
+
+bool measure_is_worse(uint32_t figure, int64_t value, int64_t worst)
+{
+    if (value == MEASURE_NONE || worst == MEASURE_NONE) {
+        return value != MEASURE_NONE;
+    }
+    return is_rate(figure) ? value < worst : value > worst;
 }
 
 const char *measure_stat_word(enum measure_stat stat)

@@ -70,6 +70,10 @@ struct measure_change measure_change(const struct measure_sum *a, const struct m
 bool measure_is_clear(const struct measure_change *change);
 /* For tables and charts: MEASURE_NONE for a percentile that the trials are too few for. */
 int64_t measure_supported(const struct measure_sum *sum, enum measure_stat stat);
+/* The statistic behind a column of a figure's table: the worst of a rate is its lowest value. */
+enum measure_stat measure_column(uint32_t figure, enum measure_stat column);
+/* Whether a trial's value is worse than the worst so far. Either may be MEASURE_NONE. */
+bool measure_is_worse(uint32_t figure, int64_t value, int64_t worst);
 /* "median" */
 const char *measure_stat_word(enum measure_stat stat);
 /* For people: three digits, or all before the point; "-" for MEASURE_NONE. */

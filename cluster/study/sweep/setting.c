@@ -92,7 +92,7 @@ bool setting_is_of_scenario(const char *name)
         "faults",         "given",      "when",         "then",    "finally", "target",
         "trigger",        "site",       "topology",     "lookups", "writes",  "link_latency",
         "link_jitter",    "raft_batch", "raft_latency", "reads",   "read",    "read_at",
-        "client_timeout", "servers",    "clients"};
+        "client_timeout", "servers",    "clients",      "entries"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (begins_with(name, keys[i])) {
@@ -105,7 +105,8 @@ bool setting_is_of_scenario(const char *name)
 const char *setting_short(const char *name)
 {
     const char *dot = strchr(name, '.');
-    if (dot == NULL || names_a_fault(name) || isdigit((unsigned char)dot[1])) {
+    if (dot == NULL || names_a_fault(name) || begins_with(name, "entries") ||
+        isdigit((unsigned char)dot[1])) {
         return name;
     }
     return dot + 1;
@@ -154,6 +155,23 @@ static const char *set_faults(const json_t *faults, const char *name, const char
     return why;
 }
 
+/* As in "entries.count". */
+static const char *set_entries(const json_t *tree, const char *name, const char *value)
+{
+    static const char *const phases[] = {"given", "when", "then", "finally"};
+    const char *why = "the scenario has no step `entries`";
+    for (size_t phase = 0; phase < sizeof phases / sizeof phases[0]; phase++) {
+        const json_t *steps = json_object_get(tree, phases[phase]);
+        for (size_t i = 0; i < json_array_size(steps); i++) {
+            json_t *step = json_array_get(steps, i);
+            if (begins_with(name, json_text_at(step, "step"))) {
+                why = set_path(step, strchr(name, '.') + 1, value);
+            }
+        }
+    }
+    return why;
+}
+
 static const char *keep_trigger(json_t *tree, const char *value)
 {
     const json_t *triggers = json_object_get(tree, "triggers");
@@ -174,6 +192,9 @@ const char *setting_apply(json_t *tree, const char *name, const char *value)
     }
     if (strcmp(name, "trigger") == 0) {
         return keep_trigger(tree, value);
+    }
+    if (begins_with(name, "entries") && strchr(name, '.') != NULL) {
+        return set_entries(tree, name, value);
     }
     if (names_a_fault(name)) {
         return set_faults(json_object_get(tree, "faults"), name, value);

@@ -20,14 +20,18 @@ static int open_scenario(struct sweep *s)
 {
     char path[BUNDLED_FILES_PATH_MAX];
     const char *word = s->ask.word;
-    if (strpbrk(word, "./") != NULL || bundled_files_path("scenarios", word, path, sizeof path) ||
-        bundled_files_path("lessons", word, path, sizeof path)) {
+    if (strpbrk(word, "./") != NULL) {
         return scenario_open(word, &s->files, &s->scenario);
     }
 
+    /* An experiment goes before a lesson of the same name, such as catch-up. */
     s->supplied = bundled_files_path("experiments", word, path, sizeof path);
     if (s->supplied) {
         return scenario_open(path, &s->files, &s->scenario);
+    }
+    if (bundled_files_path("scenarios", word, path, sizeof path) ||
+        bundled_files_path("lessons", word, path, sizeof path)) {
+        return scenario_open(word, &s->files, &s->scenario);
     }
 
     struct bundled_files experiments;

@@ -166,7 +166,7 @@ static void add_stat(const struct drawing *d, uint32_t line, enum sweep_side sid
 {
     for (uint32_t i = 0; i < d->across; i++) {
         const struct measure_sum sum = sum_at(d, line, i, side);
-        add_value(d, i, measure_supported(&sum, stat));
+        add_value(d, i, measure_supported(&sum, measure_column(d->figure, stat)));
     }
 }
 
@@ -256,14 +256,20 @@ static void add_keys(const struct drawing *d)
     }
 }
 
+static struct graph_style style_of_line(const struct drawing *d, uint32_t line,
+                                        struct graph_style style)
+{
+    const uint32_t lines = max(d->part->axes[1].n, 1u);
+    style.colour = d->first_colour + d->across + line;
+    style.shift = SHIFT * (2.0 * line + 1 - lines) / lines;
+    return style;
+}
+
 static void add_means(const struct drawing *d, struct graph_style style)
 {
-    const struct setting *second = &d->part->shown[1];
-    for (uint32_t line = 0; line < second->n; line++) {
+    for (uint32_t line = 0; line < d->part->axes[1].n; line++) {
         char label[GRAPH_TEXT_LEN];
-        style.colour = d->first_colour + d->across + line;
-        style.shift = SHIFT * (2.0 * line + 1 - second->n) / second->n;
-        add_line(d, line, style, label_line(d, line, label));
+        add_line(d, line, style_of_line(d, line, style), label_line(d, line, label));
     }
 }
 
@@ -331,13 +337,14 @@ void sweep_charts_load(const struct sweep_chart *c, struct graph *ret)
 
     for (uint32_t line = 0; line < max(c->part->axes[1].n, 1u); line++) {
         char label[GRAPH_TEXT_LEN];
-        const uint32_t colour = d.first_colour + d.across + line;
-        graph_series(ret,
-                     (struct graph_style){.colour = colour, .line = GRAPH_SOLID, .mark = GRAPH_DOT},
-                     label_line(&d, line, label));
+        struct graph_style style =
+            style_of_line(&d, line, (struct graph_style){.line = GRAPH_SOLID, .mark = GRAPH_DOT});
+        graph_series(ret, style, label_line(&d, line, label));
         add_load_means(&d, line, SWEEP_SIM);
 
-        graph_series(ret, (struct graph_style){.colour = colour, .mark = GRAPH_RING}, "");
+        style.line = GRAPH_NO_LINE;
+        style.mark = GRAPH_RING;
+        graph_series(ret, style, "");
         add_load_means(&d, line, SWEEP_REAL);
 
         graph_series(ret, FORMULA_STYLE, "");

@@ -5,8 +5,13 @@
 #include "cluster/judge/text/json_text.h"
 #include "cluster/sim/audit/audit.h"
 #include "cluster/study/sweep/sweep_sum.h"
+#include "cluster/terminal/text.h"
+#include "node/base/minmax.h"
+#include "node/process/workload_load.h"
 
 #include <stdarg.h>
+
+#define NAMED_ROWS_MAX 8 /* in one line */
 
 void sweep_doubts_add(struct sweep *s, const char *format, ...)
 {
@@ -93,6 +98,82 @@ static void find_short_timers(struct sweep *s, const struct sweep_part *part)
     }
 }
 
+/* -- Bounds that the trials do not show. -- */
+
+/* In the simulation, computing takes no time and a link has no bandwidth. Real processes spend
+ * about a millisecond on a commit, and on two cores reach some 390,000 writes a second. These
+ * limits keep well clear of both. */
+#define KNOWN_WRITES_PER_S  80000
+#define KNOWN_ENTRIES_PER_S 5000
+#define KNOWN_COMMIT_MS     5
+
+static double mean_of(const struct sweep_sample *at, const char *key)
+{
+    return (double)sweep_sum_figure(at, measure_of(key)).of[MEASURE_MEAN] / MEASURE_ONE;
+}
+
+/* NULL if a link or a disk is the bound of the row's load, or if it has no load. */
+static const char *why_unknowable(const struct sweep_sample *at)
+{
+    const struct scenario *s = at->row->variant.scenario;
+    if (at->side != SWEEP_SIM ||
+        (s->clients == 0 && max(s->writes, s->reads) <= WORKLOAD_LOAD_SAMPLE)) {
+        return NULL;
+    }
+
+    const double writes = mean_of(at, "writes_per_s");
+    const double commands = mean_of(at, "commands_per_entry");
+    if (max(writes, (double)s->reads) > KNOWN_WRITES_PER_S ||
+        (commands > 0 && writes / commands > KNOWN_ENTRIES_PER_S)) {
+        return "at such a rate they would be a bound";
+    }
+
+    const double commit_ms = mean_of(at, "commit_p50_ms");
+    if (commit_ms >= 0 && commit_ms < KNOWN_COMMIT_MS) {
+        return "no link or disk is slow enough to be the bound here";
+    }
+    return NULL;
+}
+
+/* The rows of a part share one line, so that they do not bury the other warnings. */
+static void find_unknowable(struct sweep *s, const struct sweep_part *part)
+{
+    char rows[SWEEP_SUM_LABEL_LEN / 2] = "", label[SWEEP_SUM_LABEL_LEN];
+    const char *why = NULL;
+    uint32_t n = 0;
+    for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+        const char *own = why_unknowable(&at);
+        if (own != NULL && n++ < NAMED_ROWS_MAX) {
+            why = own;
+            text_add(rows, sizeof rows, "%s%s", n > 1 ? "; " : "", sweep_sum_label(&at, label));
+        }
+    }
+
+    if (n > NAMED_ROWS_MAX) {
+        text_add(rows, sizeof rows, "; and %u more", n - NAMED_ROWS_MAX);
+    }
+    if (n > 0) {
+        sweep_doubts_add(s,
+                         "%s: this is outside what the simulation can know. It has no processor "
+                         "time and no bandwidth, and %s. Add a link_latency, or real trials with "
+                         "--backend",
+                         rows, why);
+    }
+}
+
+static void find_generator_bound(struct sweep *s, const struct sweep_part *part)
+{
+    for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
+        char label[SWEEP_SUM_LABEL_LEN];
+        if (at.generator_bound > 0) {
+            sweep_doubts_add(s,
+                             "%s: the generator of the load was itself the limit in %u of %u "
+                             "trials, so the cluster may do more",
+                             sweep_sum_label(&at, label), at.generator_bound, at.trials);
+        }
+    }
+}
+
 /* -- Expected failures. -- */
 
 static bool is_check(const struct sweep *s, const char *id)
@@ -115,6 +196,8 @@ void sweep_doubts_find(struct sweep *s)
         }
 
         find_short_timers(s, part);
+        find_unknowable(s, part);
+        find_generator_bound(s, part);
 
         const struct experiment_list *fails = &part->written.fails;
         for (uint32_t i = 0; i < fails->at_count; i++) {

@@ -8,7 +8,8 @@
 /* Add a line to `doubts`, unless it is there. */
 __attribute__((format(printf, 2, 3))) void sweep_doubts_add(struct sweep *s, const char *format,
                                                             ...);
-/* After the trials: values that made no difference, and expected failures of unknown checks. */
+/* After the trials: values that made no difference, rows whose figures have another bound than
+ * they seem to have, and expected failures of unknown checks. */
 void sweep_doubts_find(struct sweep *s);
 
 #endif

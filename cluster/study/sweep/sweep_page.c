@@ -121,7 +121,8 @@ static void put_row(FILE *out, const struct sweep_sample *at, uint32_t figure, b
         fprintf(out, " <small class=never>%u never</small>", never);
     }
     for (enum measure_stat stat = MEASURE_P50; stat < MEASURE_SHOWN; stat++) {
-        fprintf(out, "<td class=n>%s", measure_text(measure_supported(&sum, stat), text));
+        fprintf(out, "<td class=n>%s",
+                measure_text(measure_supported(&sum, measure_column(figure, stat)), text));
     }
     if (formula) {
         fprintf(out, "<td class=n>%s",
@@ -356,6 +357,11 @@ static void put_method(FILE *out, const struct sweep *s)
         snprintf(rate, sizeof rate, "%u", scenario_writes(first));
         PUT(out, "writes", rate);
     }
+    if (first->clients > 0) {
+        char clients[MEASURE_TEXT_LEN];
+        snprintf(clients, sizeof clients, "%u", first->clients);
+        PUT(out, "clients", clients);
+    }
     if (first->reads > 0) {
         char rate[MEASURE_TEXT_LEN];
         snprintf(rate, sizeof rate, "%u", first->reads);
@@ -364,7 +370,9 @@ static void put_method(FILE *out, const struct sweep *s)
     if (s->experiment->formula != EXPERIMENT_NO_FORMULA) {
         static const char *const fragments[] = {[EXPERIMENT_ELECTION] = "election",
                                                 [EXPERIMENT_ROUND_TRIP] = "round-trip",
-                                                [EXPERIMENT_READ] = "read"};
+                                                [EXPERIMENT_READ] = "read",
+                                                [EXPERIMENT_LOAD] = "load",
+                                                [EXPERIMENT_CATCH_UP] = "catch-up"};
         PUT(out, fragments[s->experiment->formula], NULL);
     }
 

@@ -41,6 +41,7 @@ static void count(struct sweep_sample *sample, const struct sweep_trial *t)
     sample->verdicts[t->verdict]++;
     sample->intended += t->verdict == VERDICT_FAIL && t->intended;
     sample->unplayed += t->unplayed;
+    sample->generator_bound += t->generator_bound;
 
     if (t->put_off[0] != '\0' && sample->put_off++ == 0) {
         sample->first_put_off = t;
@@ -130,7 +131,7 @@ const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample)
 
     for (uint32_t i = 0; i < sample->sweep->seeds[sample->side]; i++) {
         const struct sweep_trial *t = sweep_sum_trial(sample, i);
-        if (t != NULL && !t->unplayed && t->figures[figure] > most) {
+        if (t != NULL && !t->unplayed && measure_is_worse(figure, t->figures[figure], most)) {
             most = t->figures[figure];
             slowest = t;
         }
@@ -321,7 +322,8 @@ const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]
 const char *sweep_sum_range(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
                             char ret[SWEEP_SUM_LABEL_LEN])
 {
-    struct sweep_sample ends[2] = {0};
+    const struct sweep_sample first = sweep_sum_sample(s, part, 0, SWEEP_SIM);
+    struct sweep_sample ends[2] = {first, first};
     int64_t means[2] = {INT64_MAX, MEASURE_NONE};
     for (uint32_t row = 0; row < part->rows_n; row++) {
         const struct sweep_sample at = sweep_sum_sample(s, part, row, SWEEP_SIM);
@@ -344,12 +346,16 @@ const char *sweep_sum_range(const struct sweep *s, const struct sweep_part *part
     char text[MEASURE_TEXT_LEN], label[SWEEP_SUM_LABEL_LEN];
     const char *unit = measure_at(figure)->unit;
     const bool differ = means[0] != means[1];
-    for (size_t i = 0; i < (differ ? 2u : 1u); i++) {
-        text_add(ret, SWEEP_SUM_LABEL_LEN, "%s%s%s%s", i == 0 ? "on average " : ", and up to ",
-                 measure_text(means[i], text), unit[0] != '\0' ? " " : "", unit);
-        if (differ) {
-            text_add(ret, SWEEP_SUM_LABEL_LEN, " (%s)", sweep_sum_label(&ends[i], label));
-        }
+    text_add(ret, SWEEP_SUM_LABEL_LEN, "on average ");
+    if (differ) {
+        text_add(ret, SWEEP_SUM_LABEL_LEN, "from %s (%s) to ", measure_text(means[0], text),
+                 sweep_sum_label(&ends[0], label));
+    }
+
+    text_add(ret, SWEEP_SUM_LABEL_LEN, "%s%s%s", measure_text(means[1], text),
+             unit[0] != '\0' ? " " : "", unit);
+    if (differ) {
+        text_add(ret, SWEEP_SUM_LABEL_LEN, " (%s)", sweep_sum_label(&ends[1], label));
     }
     return ret;
 }

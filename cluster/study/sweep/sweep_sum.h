@@ -17,7 +17,7 @@ struct sweep_sample {
     uint32_t trials; /* that are done */
     uint32_t verdicts[VERDICTS];
     uint32_t intended; /* of the failed ones */
-    uint32_t unplayed, put_off;
+    uint32_t unplayed, put_off, generator_bound;
 
     /* The first of the trials with the worst verdict, and of those put off; NULL: there is none. */
     const struct sweep_trial *problem, *first_put_off;
@@ -39,7 +39,7 @@ struct measure_sum sweep_sum_figure(const struct sweep_sample *sample, uint32_t 
 double sweep_sum_fresh_percent(const struct sweep_sample *sample, size_t age);
 /* How many trials were played, and lack the figure. */
 uint32_t sweep_sum_never(const struct sweep_sample *sample, const struct measure_sum *sum);
-/* The played trial with the highest value of the first shown figure; NULL if none has it. */
+/* The played trial with the worst value of the first shown figure; NULL if none has it. */
 const struct sweep_trial *sweep_sum_slowest(const struct sweep_sample *sample);
 /* The simulated sample that a published value is about. */
 struct sweep_sample sweep_sum_published(const struct sweep *s, const struct sweep_part *part,
@@ -68,7 +68,7 @@ const char *sweep_sum_value(const struct sweep_part *part, uint32_t axis, uint32
 const char *sweep_sum_label(const struct sweep_sample *sample, char ret[SWEEP_SUM_LABEL_LEN]);
 /* "1200 trials: 1150 passed, 50 failed" */
 const char *sweep_sum_tally(const struct sweep *s, char ret[SWEEP_SUM_LABEL_LEN]);
-/* The lowest and the highest simulated mean of a part: "on average 181 ms (voters 7), and up to
+/* The lowest and the highest simulated mean of a part: "on average from 181 (voters 7) to
  * 228 ms (voters 3)". */
 const char *sweep_sum_range(const struct sweep *s, const struct sweep_part *part, uint32_t figure,
                             char ret[SWEEP_SUM_LABEL_LEN]);

@@ -123,7 +123,8 @@ static void add_row(struct table *table, const struct sweep_sample *at, uint32_t
     table_cell(table, "%s%s", sum.margin != MEASURE_NONE ? "+-" : "",
                measure_text(sum.margin, text));
     for (enum measure_stat stat = MEASURE_P50; stat < MEASURE_SHOWN; stat++) {
-        table_cell(table, "%s", measure_text(measure_supported(&sum, stat), text));
+        table_cell(table, "%s",
+                   measure_text(measure_supported(&sum, measure_column(figure, stat)), text));
     }
     if (has.formula) {
         table_cell(table, "%s",
@@ -195,7 +196,8 @@ static void print_slowest(const struct sweep *s, enum sweep_side side)
     for (const struct sweep_part *part = s->parts; part < s->parts + s->parts_n; part++) {
         for (struct sweep_sample at = {0}; sweep_sum_next(s, part, &at);) {
             const struct sweep_trial *t = sweep_sum_slowest(&at);
-            if (at.side == side && t != NULL && t->figures[s->figures[0]] > most) {
+            if (at.side == side && t != NULL &&
+                measure_is_worse(s->figures[0], t->figures[s->figures[0]], most)) {
                 most = t->figures[s->figures[0]];
                 sample = at;
             }

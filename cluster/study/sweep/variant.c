@@ -102,6 +102,13 @@ static void make_way(const json_t *settings, json_t *tree)
             json_object_del(tree, shadows[i].field);
         }
     }
+    /* A scenario has a rate or clients, so the one that is set replaces the other. */
+    if (json_object_get(settings, "clients") != NULL) {
+        json_object_del(tree, "writes");
+    }
+    if (json_object_get(settings, "writes") != NULL) {
+        json_object_del(tree, "clients");
+    }
     if (json_object_get(settings, "topology") != NULL) {
         json_object_del(tree, "site");
     }
