@@ -112,7 +112,7 @@ face_http() {
     while read -r method path; do
         case $path in
             */commands) options=(--data '["explain"]') ;;
-            */report) options=(--get --data "run=$run") ;;
+            */report | */verdict) options=(--get --data "run=$run") ;;
             */frames | */events) options=(--head) ;; # a stream has no end
             *) options=() ;;
         esac
