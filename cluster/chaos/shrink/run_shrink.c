@@ -373,9 +373,13 @@ static int shorten_pauses(struct shrink *s, uint32_t tries)
 
 static int reduce(struct shrink *s)
 {
+    uint32_t shortened_n = NONE; /* the faults whose pauses were tried last */
     for (const struct pass *p = effort_of(s)->passes; p->tries > 0; p++) {
         if (s->least.n > p->above) {
             TRY(halve(s, p->tries));
+        }
+        if (s->least.n != shortened_n) {
+            shortened_n = s->least.n;
             TRY(shorten_pauses(s, is_real(s) ? 1 : effort_of(s)->start_tries));
         }
     }
