@@ -85,7 +85,7 @@ export function Raft(props: FrameProps & { playback: Playback }) {
         </h2>
         <Ring {...props} nodes={nodes} blame={blame} />
       </section>
-      <section class="controls-of-node">
+      <section class={whyNot() ? "controls-of-node only-read" : "controls-of-node"}>
         <Hands {...props} />
         {frame.raft.requests.length > 0 && <Requests frame={frame} />}
       </section>
