@@ -6,7 +6,9 @@ const { test } = require("node:test");
 const { makeHome, visit } = require("./stage.cjs");
 
 async function hintsWhereItScrolls({ page }) {
-  await page.locator("details").evaluateAll((all) => all.forEach((one) => (one.open = true)));
+  await page.locator("details").evaluateAll((all) => {
+    for (const one of all) one.open = true;
+  });
   for (const width of [390, 640, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     const tables = await page.locator(".scroll").evaluateAll((all) =>
