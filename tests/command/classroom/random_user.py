@@ -64,7 +64,8 @@ def draw_action(draw: random.Random, nodes: list[str], messages: list[int]) -> d
 
 def act(page: Page, draw: random.Random, nodes: list[str], now_us: int) -> None:
     at_us = now_us if draw.random() < 0.8 else max(0, now_us - draw.choice([1000, 100_000, 1_000_000]))
-    messages = [m["number"] for m in page.ask(f"messages?from_us={at_us}&until_us={at_us}")["messages"]]
+    # If nothing was sent near that moment, the list has the ballots that were only logged, without numbers.
+    messages = [m["number"] for m in page.ask(f"messages?from_us={at_us}&until_us={at_us}")["messages"] if "number" in m]
     before = [page.moment(at_us), page.moment(now_us)]
 
     action = draw_action(draw, nodes, messages)
