@@ -289,13 +289,21 @@ static int take_failing(struct shrink *s, uint32_t tries, uint32_t *ret_nth)
 
 /* -- Seeing the failure again. -- */
 
+/* The largest guess also has the faults just after the failure, because a check may date that
+ * before its cause: a lost record has the time of its call, and the power failed later. */
+static int64_t guess_until_us(const struct red_run *r, uint32_t nth)
+{
+    const bool looks_on = nth == GUESSES - 1 && r->failed_us != INT64_MAX;
+    return looks_on ? r->failed_us + r->recovery_us : r->failed_us;
+}
+
 static void add_guesses(struct shrink *s)
 {
     const struct scenario *listed = s->run->listed;
     uint32_t before = 0;
     for (uint32_t i = 0; listed != NULL && i < GUESSES; i++) {
         struct fault_subset *guess = &s->candidates[s->candidates_n];
-        fault_subset_init_before(guess, listed, s->run->failed_us, 1u << i);
+        fault_subset_init_before(guess, listed, guess_until_us(s->run, i), 1u << i);
         guess->pause_us = s->run->recovery_us;
 
         s->candidates_n += guess->n > before && guess->n < listed->faults_count;

@@ -1,9 +1,9 @@
 /* run_shrink: from a failed run to a scenario with few faults that fails the same check.
  *
  * First it must see the failure again. Most failures come from the last faults before them, so it
- * tries the last one, two, four and eight, and then all. It halves the first of these that fails
- * (halving.h). To leave out a fault shifts all later events, and a failure that needs luck may then
- * stay away. So while many faults are left, it halves again, and gives each cut more tries.
+ * tries the last one, two and four, then eight around it, and then all. It halves the first list
+ * that fails (halving.h). To leave out a fault shifts all later events, and a failure that needs
+ * luck may then stay away. So while many faults are left, it halves again, with more tries.
  *
  * All this happens in the simulation if the failure comes there, and otherwise on real
  * processes. */
