@@ -26,6 +26,7 @@ visit(
     await serves("sub1");
     await page.getByText("Running rehome").waitFor({ state: "hidden" });
 
+    page.once("dialog", (dialog) => dialog.accept()); // Heal cannot switch this machine on
     await strike("sub1", "Power off");
     await page.locator(".headline").getByText("vagrant up sub1").waitFor();
     await page.getByText("Running rehome").waitFor({ state: "hidden" });

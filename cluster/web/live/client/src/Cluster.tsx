@@ -128,11 +128,11 @@ function Summary({ site, frame, playback, all }: FrameProps & { playback: Playba
           <h1>
             {title} <small>{aside}</small>
           </h1>
+          <PowerHints playback={playback} />
           <p>
             {frame.outage && <b class="outage">{frame.outage}. </b>}
             {storyOf({ site, frame }, all)}
           </p>
-          <PowerHints playback={playback} />
         </div>
         {!whyNot() && <MainActions frame={playback.present ?? frame} playback={playback} />}
       </div>
