@@ -4,17 +4,18 @@ const { visit } = require("./stage.cjs");
 // Emulated machines need minutes to notice a dead node and to send its phones home again.
 const PATIENCE_MS = 600_000;
 const [url, picture] = process.argv.slice(2);
+const token = new URLSearchParams(new URL(url).hash.slice(1)).get("token");
 
 visit(
   url,
   async ({ page, sees, strike }) => {
     page.setDefaultTimeout(PATIENCE_MS);
     const serves = async (node) => {
-      const phones = await page.evaluate(async () => {
-        const headers = { Authorization: `Bearer ${sessionStorage.getItem("token")}` };
+      const phones = await page.evaluate(async (token) => {
+        const headers = { Authorization: `Bearer ${token}` };
         const site = await (await fetch("api/v1/site", { headers })).json();
         return site.phones.filter((range) => !range.sip).reduce((sum, range) => sum + range.count, 0);
-      });
+      }, token);
       await sees(`${phones.toLocaleString("en")} on ${node}`);
     };
 
