@@ -12,6 +12,7 @@
 
 static void move_to(struct generator_operation *o, struct generator_operation **list)
 {
+    ASSERT(o != *o->list || o->prev == o || o->next != NULL);
     DL_DELETE(*o->list, o);
     DL_APPEND(*list, o);
     o->list = list;

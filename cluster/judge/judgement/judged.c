@@ -19,7 +19,6 @@
 #include "node/base/minmax.h"
 #include "node/base/stamp.h"
 
-#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -439,7 +438,7 @@ static void add_reads(json_t *o, const struct waits_sum *r)
 
 static json_t *if_measured(double value)
 {
-    return value >= 0 ? json_real(round(value * 100) / 100) : json_null();
+    return value >= 0 ? json_real((double)(int64_t)(value * 100) / 100) : json_null();
 }
 
 static void add_load(json_t *o, const struct run_figures *f)
