@@ -92,7 +92,15 @@ static void draw_bar(const struct range *r)
     fflush(stderr);
 }
 
-static void print_failure(const struct range *r, const struct failure *f)
+/* A scenario that is played alone has an ending, which proposes `rehome shrink`. */
+static bool proposes_shrinking(const struct range *r, const struct sim_result *result)
+{
+    const struct scenario *s = r->ask.scenario;
+    return result->outcome.verdict == VERDICT_FAIL &&
+           (s == NULL || (s->faults_count > 0 && !r->ask.alone));
+}
+
+static void print_failure(const struct range *r, const struct failure *f, bool proposes)
 {
     char line[SIM_SEED_LINE_LEN];
     clear_bar(r);
@@ -100,6 +108,11 @@ static void print_failure(const struct range *r, const struct failure *f)
     char typed[ADVICE_MAX];
     fprintf(stderr, "seed %" PRIu64 ": %s: %s\n  again:  %s\n", f->seed, f->check, f->observed,
             advice_typed(line, typed));
+
+    if (proposes) {
+        sim_seed_shrink_line(&r->ask, f->seed, line);
+        fprintf(stderr, "  shrink it:  %s\n", advice_typed(line, typed));
+    }
 }
 
 static void add_outcome(struct range *r, const struct sim_outcome *o)
@@ -146,7 +159,7 @@ static void add_result(struct range *r, uint64_t seed, const struct sim_result *
     memcpy(f->check, result->check, sizeof f->check);
     memcpy(f->observed, result->observed, sizeof f->observed);
     if (r->failures_n <= SHOWN_MAX) {
-        print_failure(r, f);
+        print_failure(r, f, proposes_shrinking(r, result));
     }
 }
 

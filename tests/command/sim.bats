@@ -165,6 +165,7 @@ END
     [ "$status" != 0 ]
     first=$stderr
     [[ "$first" == "seed 68: HOME-2: "* ]]
+    [[ "$first" == *"shrink it:  rehome sim --shrink 68 --profile lab --faults crash --plant no-watch" ]]
     line=$(sed -n 's/^  again:  rehome //p' <<<"$first")
     # shellcheck disable=SC2086 # it is words
     run --separate-stderr "$dev" $line --quiet

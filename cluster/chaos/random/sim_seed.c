@@ -168,9 +168,10 @@ static void add_only(char ret[SIM_SEED_LINE_LEN], uint32_t only)
     add_word(ret, "only", text + 1);
 }
 
-void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN])
+static void write_line(const struct sim_seed *s, const char *option, uint64_t seed,
+                       char ret[SIM_SEED_LINE_LEN])
 {
-    snprintf(ret, SIM_SEED_LINE_LEN, "rehome sim --seeds %" PRIu64, seed);
+    snprintf(ret, SIM_SEED_LINE_LEN, "rehome sim --%s %" PRIu64, option, seed);
     if (s->islands) {
         (void)advice_add(ret, SIM_SEED_LINE_LEN, "--islands");
     }
@@ -199,4 +200,14 @@ void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LI
         add_number(ret, "traffic", s->traffic);
     }
     add_word(ret, "plant", s->plant);
+}
+
+void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN])
+{
+    write_line(s, "seeds", seed, ret);
+}
+
+void sim_seed_shrink_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN])
+{
+    write_line(s, "shrink", seed, ret);
 }

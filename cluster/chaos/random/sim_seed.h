@@ -49,5 +49,7 @@ void sim_seed_play(const struct sim_seed *s, const struct scenario *scenario, ui
                    struct sim_outcome *ret_outcome);
 /* "rehome sim --seeds 42 --faults crash" */
 void sim_seed_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN]);
+/* The same with --shrink. */
+void sim_seed_shrink_line(const struct sim_seed *s, uint64_t seed, char ret[SIM_SEED_LINE_LEN]);
 
 #endif

@@ -38,7 +38,7 @@ test("a run of the terminal gets a notice, then its name and the report's tiles,
     rehome("sim", "--scenario", "pg-side-fails", ...SMALL, "--seeds", "1", "--report", join(home, "runs", older));
     await open(page, "Runs");
 
-    // The judge holds the run until the page has shown it.
+    // The judge holds the run until the page has shown it, and then fails it.
     const file = write(
       home,
       "brief.yaml",
@@ -48,7 +48,7 @@ test("a run of the terminal gets a notice, then its name and the report's tiles,
       "finally: [{step: paired, within: 30s, text: paired}]",
     );
     const gate = join(home, "gate");
-    const judge = `until [ -e '${gate}' ]; do sleep 0.1; done`;
+    const judge = `until [ -e '${gate}' ]; do sleep 0.1; done; exit 1`;
     const command = spawn(program, ["scenario", "run", file, "--here", "--judge", judge], { env, stdio: "ignore" });
     const ended = once(command, "exit");
     try {
@@ -62,7 +62,8 @@ test("a run of the terminal gets a notice, then its name and the report's tiles,
 
     const notice = page.locator("output .notice");
     const verdict = JSON.parse(readFileSync(join(home, "runs/latest/verdict.json"), "utf8"));
-    await notice.getByText(`Verdict: ${verdict.verdict}.`).waitFor();
+    await notice.getByText("Verdict: fail.").waitFor();
+    await notice.getByText(`rehome shrink ${verdict.run}`).waitFor();
     await notice.getByText(`brief on small ${basename(verdict.run)}`).waitFor();
 
     const report = await page.context().newPage();

@@ -121,7 +121,7 @@ export function Notice() {
           <div>
             <Prose text={now.text} /> {judged && <RunName {...judged} />}{" "}
             {judged && !run && <a href={link({ run: judged.run })}>Open the run</a>}
-            {judged?.ending && <Told ending={judged.ending} run={judged.run} />}
+            {judged?.ending && <Told verdict={judged.verdict} ending={judged.ending} run={judged.run} />}
           </div>
           <button
             type="button"

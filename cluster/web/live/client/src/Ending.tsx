@@ -96,7 +96,7 @@ function Cost({ ending: { cost, brief, tiles } }: { ending: Ending }) {
 }
 
 /** Without `run`, as in a replay file, there is no report to link to, and the caller lists the checks. */
-export function Told({ ending, run }: { ending: Ending; run?: string }) {
+export function Told({ ending, verdict, run }: { ending: Ending; verdict?: string | null; run?: string }) {
   const report = (anchor: string, label: string) =>
     run && (
       <a href={`${address("report", { run })}#${anchor}`} target="_blank" rel="noreferrer">
@@ -133,6 +133,11 @@ export function Told({ ending, run }: { ending: Ending; run?: string }) {
         </div>
       ))}
       {ending.also && <p>{ending.also}</p>}
+      {run && verdict === "fail" && !ending.lesson && (
+        <p>
+          To find the few faults that cause this, type <code>rehome shrink {run}</code>
+        </p>
+      )}
       {ending.programs.map((text, i) => (
         <p key={i}>{text}</p>
       ))}

@@ -146,7 +146,11 @@ export function Runs(props: Props) {
                     <b>{r.scenario || (r.verdict ? "by hand" : r.run)}</b>
                   </a>{" "}
                   {r.site && `on ${r.site}`} <small>{dateOf(r.run)}</small>
-                  {r.ending ? <Told ending={r.ending} run={r.run} /> : <p class="soft">{r.summary}</p>}
+                  {r.ending ? (
+                    <Told verdict={r.verdict} ending={r.ending} run={r.run} />
+                  ) : (
+                    <p class="soft">{r.summary}</p>
+                  )}
                 </td>
                 <td>
                   {r.verdict && (

@@ -22,7 +22,7 @@ function Checks({ verdict, run }: { verdict: Stored; run?: string }) {
       <h2>
         Verdict <span class={`pill ${verdict.verdict}`}>{verdict.verdict}</span> <RunName {...verdict} />
       </h2>
-      {verdict.ending ? <Told ending={verdict.ending} run={run} /> : <p>{verdict.summary}</p>}
+      {verdict.ending ? <Told verdict={verdict.verdict} ending={verdict.ending} run={run} /> : <p>{verdict.summary}</p>}
       <details>
         <summary>All checks</summary>
         <table class="checks">
