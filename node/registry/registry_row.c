@@ -1,5 +1,6 @@
 #include "node/registry/registry_row.h"
 
+#include "node/base/minmax.h"
 #include "node/base/raft_only.h"
 #include "node/base/valid.h"
 #include "node/base/workload_key.h"
@@ -71,9 +72,14 @@ uint64_t registry_row_batch(struct proc_id id, const struct registry_batch *b)
     return h;
 }
 
+static uint64_t row_key(enum row_kind kind, const char *key)
+{
+    return mix_text(mix(kind, 0), key);
+}
+
 static uint64_t row_pair(enum row_kind kind, const char *key, const char *value)
 {
-    return mix_text(mix_text(mix(kind, 0), key), value);
+    return mix_text(row_key(kind, key), value);
 }
 
 uint64_t registry_row_hash(const struct registry *r)
@@ -146,8 +152,9 @@ static enum reason table_set(const struct table *t, uint64_t *hash, const char *
         return REASON_FULL;
     }
 
+    const uint64_t key_hash = row_key(t->kind, key);
     if (exists) {
-        *hash ^= row_pair(t->kind, row, row + t->key_len);
+        *hash ^= mix_text(key_hash, row + t->key_len);
     }
     if (*value == '\0') {
         memmove(row, row + t->size, tail_bytes - t->size);
@@ -161,9 +168,9 @@ static enum reason table_set(const struct table *t, uint64_t *hash, const char *
     }
 
     memset(row, 0, t->size);
-    snprintf(row, t->key_len, "%s", key);
-    snprintf(row + t->key_len, t->size - t->key_len, "%s", value);
-    *hash ^= row_pair(t->kind, row, row + t->key_len);
+    memcpy(row, key, min(strlen(key), t->key_len - 1));
+    memcpy(row + t->key_len, value, min(strlen(value), t->size - t->key_len - 1));
+    *hash ^= mix_text(key_hash, row + t->key_len);
     return REASON_NONE;
 }
 

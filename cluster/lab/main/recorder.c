@@ -19,6 +19,8 @@
 #include <unistd.h>
 
 #define FOLLOW_MS 250
+/* A load waits while its thread records, and the events of 250 ms take 10 ms. */
+#define FOLLOW_UNDER_LOAD_MS 10
 
 struct program {
     struct driver *driver;
@@ -42,7 +44,12 @@ static void follow(struct program *p)
 
 static void on_timer(uv_timer_t *timer)
 {
-    follow(timer->data);
+    struct program *p = timer->data;
+    follow(p);
+
+    const struct workload *w = &p->recorder.workload;
+    const bool is_loaded = w->phase == WORKLOAD_WRITING && workload_plan_has_load(&w->plan);
+    uv_timer_start(timer, on_timer, is_loaded ? FOLLOW_UNDER_LOAD_MS : FOLLOW_MS, 0);
 }
 
 static int open_files(struct program *p, const struct main_options *options,
@@ -120,7 +127,7 @@ int main(int argc, char **argv)
 
         uv_timer_init(driver_loop(p.driver), &p.timer);
         p.timer.data = &p;
-        uv_timer_start(&p.timer, on_timer, 0, FOLLOW_MS);
+        uv_timer_start(&p.timer, on_timer, 0, 0);
 
         struct live *live = serve_page(&p, &options.topology);
         struct budget_watch *watch = watch_budget(&p);
