@@ -72,7 +72,7 @@ END
     echo "lose_quorum: true" >>two.yaml
     "$REHOME" sim --scenario ./two.yaml --seeds 1 --report lost
     [ "$(jq -c '[.faults[].target, .faults_left_out]' lost/verdict.json)" = '["sub1","rest / sub2",0]' ]
-    run -0 "$REHOME" report kept --against lost
+    run -0 --separate-stderr "$REHOME" report kept --against lost
     [ "$(sed -z 's/<h2>Replication in A.*//' "$output" | grep -o '<path' | wc -l)" = 12 ]
 }
 
