@@ -237,9 +237,9 @@ def of_exercised(run: Recording, _: Json) -> Allowed:
     return {key: between(len(run.times(where, run.begin)), run.one(f"SELECT count(*) FROM event WHERE {where}")) for key, where in paths.items()}
 
 
-def largest_lag(run: Recording, node: str, begin: int, end: int) -> int:
-    """The newest leader's commit index, less what the node had confirmed."""
-    leader, term, confirmed, largest = None, 0, 0, 0
+def lags(run: Recording, node: str, end: int) -> Iterator[tuple[int, int]]:
+    """Over time: the newest leader's commit index, less what the node had confirmed."""
+    leader, term, confirmed = None, 0, 0
     committed: dict[str | None, int] = {}
     for at, kind, process, value, value2 in run.db.execute(f"""SELECT at_us, kind, process, ifnull(value, 0), ifnull(value2, 0) FROM event
             WHERE (kind = 'raft_log' OR {ELECTED} OR kind = 'raft_follower' AND peer = '{node}' AND value
@@ -255,9 +255,39 @@ def largest_lag(run: Recording, node: str, begin: int, end: int) -> int:
             if process == leader == node:
                 confirmed = min(value, value2)
 
-        lag = 0 if node == leader else max(committed.get(leader, 0) - confirmed, 0)
+        yield at, 0 if node == leader else max(committed.get(leader, 0) - confirmed, 0)
+
+
+def largest_lag(run: Recording, node: str, begin: int, end: int) -> int:
+    largest = 0
+    for at, lag in lags(run, node, end):
         largest = lag if at < begin else max(largest, lag)
     return largest
+
+
+def slowest_lags(run: Recording, nodes: list[str], begin: int, end: int) -> list[int]:
+    """The largest lag among the nodes in each millisecond, in ascending order."""
+    changes = sorted(((at, node, lag) for node in nodes for at, lag in lags(run, node, end)), key=lambda change: change[0])
+    now: dict[str, int] = {}
+    slowest, taken = [], 0
+    for moment in range(max(begin, changes[0][0]) if changes else end, min(end, run.end), 1000):
+        while taken < len(changes) and changes[taken][0] <= moment:
+            now[changes[taken][1]] = changes[taken][2]
+            taken += 1
+        slowest.append(max(now.values()))
+    return sorted(slowest) or [0]
+
+
+def catch_ups(run: Recording, node: str) -> Iterator[int]:
+    """For each start of the node after a fault, and each heal that leaves it running: how long until it had applied all that was committed."""
+    marks = "FROM event WHERE kind = 'raft_log'"
+    for kind, at in run.db.execute(f"""SELECT kind, at_us FROM e WHERE at_us >= {run.begin} AND (kind = 'process_start' AND process = '{node}'
+            OR kind = 'heal' AND peer = '{node}' AND (text LIKE 'hang%' OR text LIKE 'unplug%' OR text LIKE 'partition%'))""").fetchall():
+        committed = run.one(f"SELECT ifnull(max(value2), 0) {marks} AND at_us < {at}")
+        since = 0 if kind == "heal" else at
+        applied = run.one(f"SELECT min(at_us) {marks} AND process = '{node}' AND at_us >= {since} AND CAST(text AS INTEGER) >= {committed}")
+        if applied is not None:
+            yield max(applied - at, 0)
 
 
 def of_writes(run: Recording) -> Allowed:
@@ -290,11 +320,22 @@ def of_replication(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowe
         "lag_max": [max(node["lag_max"] or 0 for node in said["nodes"])],
     }
     yield (), of_writes(run)
+
+    # Overlapping faults leave open which return has counted, and whether a removed node lags.
+    is_plain = len(run.faults) == 1 and verdict.get("backend") == "sim"
+    members = [node["name"] for node in said["nodes"] if node["lag_max"] is not None]
+    slowest = slowest_lags(run, members, *wide)
+    returns = [us for node in said["nodes"] for us in catch_ups(run, node["name"])]
+    yield (), {
+        "lag_p50": between(slowest[len(slowest) * 45 // 100] if is_plain else 0, slowest[len(slowest) * 55 // 100]),
+        "catch_up_us": [max(returns, default=0)] if is_plain else returns,
+        "catch_up_ms": [(said["catch_up_us"] or 0) // 1000],
+    }
     yield (), {key: between(len(run.times(where, narrow[0])), run.one(f"SELECT count(*) FROM event WHERE {where} AND at_us >= {wide[0]}"))
                for key, where in after_first_leader(run).items()}
 
     for index, node in enumerate(said["nodes"]):
-        least = largest_lag(run, node["name"], *narrow) if len(run.faults) == 1 and verdict.get("backend") == "sim" else 0
+        least = largest_lag(run, node["name"], *narrow) if is_plain else 0
         yield ("nodes", index), {"lag_max": between(least, largest_lag(run, node["name"], *wide))}
 
 
