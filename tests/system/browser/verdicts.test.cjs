@@ -63,7 +63,7 @@ test("a run of the terminal gets a notice, then its name and the report's tiles,
     const notice = page.locator("output .notice");
     const verdict = JSON.parse(readFileSync(join(home, "runs/latest/verdict.json"), "utf8"));
     await notice.getByText("Verdict: fail.").waitFor();
-    await notice.getByText(`rehome shrink ${verdict.run}`).waitFor();
+    await notice.getByText(`rehome shrink ${basename(verdict.run)}`).waitFor();
     await notice.getByText(`brief on small ${basename(verdict.run)}`).waitFor();
 
     const report = await page.context().newPage();
