@@ -1,6 +1,5 @@
 #include "node/registry/registry_row.h"
 
-#include "node/base/minmax.h"
 #include "node/base/raft_only.h"
 #include "node/base/valid.h"
 #include "node/base/workload_key.h"
@@ -168,8 +167,8 @@ static enum reason table_set(const struct table *t, uint64_t *hash, const char *
     }
 
     memset(row, 0, t->size);
-    memcpy(row, key, min(strlen(key), t->key_len - 1));
-    memcpy(row + t->key_len, value, min(strlen(value), t->size - t->key_len - 1));
+    memcpy(row, key, strlen(key) + 1);
+    memcpy(row + t->key_len, value, strlen(value) + 1);
     *hash ^= mix_text(key_hash, row + t->key_len);
     return REASON_NONE;
 }
