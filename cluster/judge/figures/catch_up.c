@@ -27,7 +27,7 @@ static void take_return(struct catch_up *c, struct catch_up_node *n, bool *absen
 {
     const bool was_absent = *absence;
     *absence = false;
-    if (!was_absent || n->is_down || n->is_cut || c->committed == 0) {
+    if (!was_absent || n->is_down || n->is_hung || n->is_cut || c->committed == 0) {
         return;
     }
 
@@ -37,18 +37,25 @@ static void take_return(struct catch_up *c, struct catch_up_node *n, bool *absen
     end_if_caught_up(c, n, at_us);
 }
 
+static bool *absence_by(struct catch_up_node *n, enum fault_kind kind)
+{
+    if (fault_row(kind)->life == FAULT_LIFE_ENDS) {
+        return &n->is_down;
+    }
+    return fault_row(kind)->life == FAULT_LIFE_SLEEPS ? &n->is_hung : &n->is_cut;
+}
+
 /* The heal of a crash only orders the start, which the node logs itself. */
 static void take_fault(struct catch_up *c, const struct event *e)
 {
     struct catch_up_node *n = &c->nodes[e->peer.v];
-    const bool ends = fault_row(event_fault(e))->life == FAULT_LIFE_ENDS;
+    bool *absence = absence_by(n, event_fault(e));
 
     if (e->kind == EVENT_FAULT) {
         n->is_behind = false;
-        n->is_down = n->is_down || ends;
-        n->is_cut = n->is_cut || !ends;
-    } else if (!ends) {
-        take_return(c, n, &n->is_cut, e->at.us);
+        *absence = true;
+    } else if (absence != &n->is_down) {
+        take_return(c, n, absence, e->at.us);
     }
 }
 
@@ -64,7 +71,11 @@ void catch_up_take(struct catch_up *c, const struct topology *t, const struct ev
     } else if (e->kind == EVENT_PROCESS_START && is_node(t, e->proc)) {
         struct catch_up_node *n = &c->nodes[e->proc.v];
         n->applied = 0;
+        n->is_hung = false;
         take_return(c, n, &n->is_down, e->at.us);
+    } else if (e->kind == EVENT_LOOP_LATE && e->proc.v <= NODES_MAX) {
+        /* The heal of a real hang is logged once the node answers, when it may have caught up. */
+        take_return(c, &c->nodes[e->proc.v], &c->nodes[e->proc.v].is_hung, e->at.us);
     } else if (e->kind == EVENT_RAFT_LOG && e->proc.v <= NODES_MAX) {
         struct catch_up_node *n = &c->nodes[e->proc.v];
         c->committed = max(c->committed, event_raft_log_committed(e));

@@ -7,7 +7,7 @@
 #include "node/base/topology.h"
 
 struct catch_up_node {
-    bool is_down, is_cut, is_behind;
+    bool is_down, is_hung, is_cut, is_behind;
     int64_t applied;
     int64_t since_us, target; /* while it is behind */
 };

@@ -278,13 +278,15 @@ def slowest_lags(run: Recording, nodes: list[str], begin: int, end: int) -> list
     return sorted(slowest) or [0]
 
 
-def catch_ups(run: Recording, node: str) -> Iterator[int]:
-    """For each start of the node after a fault, and each heal that leaves it running: how long until it had applied all that was committed."""
+def catch_ups(run: Recording, node: str, is_real: bool) -> Iterator[int]:
+    """For each start of the node after a fault, each heal that leaves it running, and each waking of a real one: how long until it had
+    applied all that was committed."""
     marks = "FROM event WHERE kind = 'raft_log'"
     for kind, at in run.db.execute(f"""SELECT kind, at_us FROM e WHERE at_us >= {run.begin} AND (kind = 'process_start' AND process = '{node}'
+            OR {is_real} AND kind = 'loop_late' AND process = '{node}'
             OR kind = 'heal' AND peer = '{node}' AND (text LIKE 'hang%' OR text LIKE 'unplug%' OR text LIKE 'partition%'))""").fetchall():
         committed = run.one(f"SELECT ifnull(max(value2), 0) {marks} AND at_us < {at}")
-        since = 0 if kind == "heal" else at
+        since = at if kind == "process_start" else 0
         applied = run.one(f"SELECT min(at_us) {marks} AND process = '{node}' AND at_us >= {since} AND CAST(text AS INTEGER) >= {committed}")
         if applied is not None:
             yield max(applied - at, 0)
@@ -325,7 +327,7 @@ def of_replication(run: Recording, verdict: Json) -> Iterator[tuple[Path, Allowe
     is_plain = len(run.faults) == 1 and verdict.get("backend") == "sim"
     members = [node["name"] for node in said["nodes"] if node["lag_max"] is not None]
     slowest = slowest_lags(run, members, *wide)
-    returns = [us for node in said["nodes"] for us in catch_ups(run, node["name"])]
+    returns = [us for node in said["nodes"] for us in catch_ups(run, node["name"], verdict.get("backend") != "sim")]
     yield (), {
         "lag_p50": between(slowest[len(slowest) * 45 // 100] if is_plain else 0, slowest[len(slowest) * 55 // 100]),
         "catch_up_us": [max(returns, default=0)] if is_plain else returns,

@@ -84,6 +84,18 @@ TEST_WITH(test_catch_up__a_node_that_starts_behind_a_cut_returns_at_the_heal, se
     assert_int_equal(catch_up_us(&returns), 40 * MS);
 }
 
+TEST_WITH(test_catch_up__a_hung_node_returns_when_it_wakes_and_not_at_the_later_heal, set_up,
+          tear_down)
+{
+    hits(100, EVENT_FAULT, FAULT_HANG, SUB2);
+    applies(900, PUB, 500);
+    happens(1000, (struct event){.kind = EVENT_LOOP_LATE, .proc.v = SUB2, .value = 900 * MS});
+    applies(1080, SUB2, 500);
+    hits(1100, EVENT_HEAL, FAULT_HANG, SUB2);
+
+    assert_int_equal(catch_up_us(&returns), 80 * MS);
+}
+
 TEST_WITH(test_catch_up__neither_a_first_start_nor_a_slow_disk_is_a_return, set_up, tear_down)
 {
     applies(0, PUB, 5);
