@@ -15,7 +15,7 @@ teardown() { machines_teardown; }
 is_playing() { [ -s "$(echo "$MACHINES/disk/$1"/parts/*/seeds.jsonl)" ]; }
 
 @test "GNU parallel gives the result of the whole range, although a host is lost in the middle of its part" {
-    mkdir "$BATS_TEST_TMPDIR"/{bin,work}
+    mkdir "$BATS_TEST_TMPDIR"/{bin,desk}
     printf '#!/bin/sh\nexec %q "$@" --profile lab --traffic 10 --jobs 1\n' "$REHOME" >"$BATS_TEST_TMPDIR/bin/rehome"
     printf '#!/bin/sh\nexec %q -F %q -o LogLevel=ERROR "$@"\n' "$(command -v ssh)" "$MACHINES/ssh" >"$BATS_TEST_TMPDIR/bin/ssh"
     chmod +x "$BATS_TEST_TMPDIR"/bin/*
@@ -25,8 +25,8 @@ is_playing() { [ -s "$(echo "$MACHINES/disk/$1"/parts/*/seeds.jsonl)" ]; }
     machines_up
 
     sed -n '/^## GNU parallel/,/^## A/p' docs/reference/many-machines.md | sed -n '/^```bash/,/^```$/p' |
-        sed '/^```/d; s/:::.*/::: 1..8 9..16 17..24 25..32/; s/1\.\.1000/1..32 --json >merged.json 2>said/' >"$BATS_TEST_TMPDIR/work/recipe"
-    cd "$BATS_TEST_TMPDIR/work"
+        sed '/^```/d; s/:::.*/::: 1..8 9..16 17..24 25..32/; s/1\.\.1000/1..32 --json >merged.json 2>said/' >"$BATS_TEST_TMPDIR/desk/recipe"
+    cd "$BATS_TEST_TMPDIR/desk"
     printf '%s\n' pub sub1 sub2 >hosts
 
     HOME=$PWD PATH=$BATS_TEST_TMPDIR/bin:$PATH timeout 300 nsenter --net="/run/netns/$SPACE-op" bash recipe 3>&- &
