@@ -236,7 +236,7 @@ cases() { python3 -c 'import sys, xml.etree.ElementTree as E; print(*[e.text for
     [ -z "$(find "$REHOME_HOME" -name run.db)" ]
     run -73 "$REHOME" "${virtual[@]}" --seeds 1..3 --report one --faults crash
     run -1 "$REHOME" "${virtual[@]}" --seeds 1 --report other --faults service_crash --at-most steady_ms=1
-    [[ "$output" == *"seed 1: AT-MOST: Your bound of --at-most was missed"*": steady_ms is "* ]]
+    [[ "$output" == *"seed 1: AT-MOST: Your bound was missed"*": steady_ms is "* ]]
     [ -s other/seed-1/report.html ]
     [ -s other/seed-1/played.yaml ]
 }

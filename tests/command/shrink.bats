@@ -43,6 +43,9 @@ fails_again() {
     run -1 --separate-stderr "$REHOME" sim --scenario red/played.yaml --seeds 1 --json
     is '.failures[0].check == "AT-MOST"'
 
+    run -1 --separate-stderr play
+    [[ "$output" == *"AT-MOST: Your bound was missed"* && "$output" != *--at-most* ]]
+
     three 'at_most: {callers_cost_ms: 2s}'
     run -78 play
     [[ "$output" == *"mine.yaml:2:"*"whole number of milliseconds"* ]]

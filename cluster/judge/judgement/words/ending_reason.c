@@ -434,7 +434,7 @@ static void tell_failure(struct telling *t)
     }
 
     if (is(t, CHECK_AT_MOST)) {
-        json_text_add(t->text, "Your bound of --at-most was missed");
+        json_text_add(t->text, "Your bound was missed");
     } else {
         json_text_add(t->text, "The check \"%s\" failed", t->r->title);
         add_fault(t);
