@@ -450,6 +450,37 @@ try_connect() {
     [[ "$output" == *"sub1: no interface has the address 192.168.57."* ]]
 }
 
+@test "logins that sshd drops, because too many come at once, are repeated" {
+    echo 'MaxStartups 2' >>"$MACHINES/sshd"
+    printf '%s\n' 'Host gate' "    HostName 192.168.121.$(awk '$1 == "pub" { print $2 }' "$MACHINES/list")" \
+        'Host * !gate' '    ProxyJump gate' >>"$MACHINES/ssh"
+    machines_up
+
+    rehome "${up[@]}" --quiet
+    rehome status --json | jq_true '.healthy and (.unreached | length) == 0'
+    grep -q MaxStartups "$MACHINES/pub.log"
+}
+
+@test "a clock is measured although its login is dropped, and a machine that drops every login is unreachable" {
+    # Of the logins at sub1, this one lets only every third through.
+    cat >"$MACHINES/door" <<END
+#!/usr/bin/env bash
+echo >>"$MACHINES/knocks"
+[ ! -e "$MACHINES/shut" ] && [ \$((\$(wc -l <"$MACHINES/knocks") % 3)) = 0 ] && exec ssh -F "$MACHINES/ssh" -W "\$1:22" pub
+END
+    chmod +x "$MACHINES/door"
+    machines_up
+    printf '%s\n' 'Host sub1' "    ProxyCommand $MACHINES/door %h" >>"$MACHINES/ssh"
+
+    touch "$MACHINES/shut"
+    run -69 rehome "${up[@]}" --quiet
+    [[ "$output" == *"the machine sub1 cannot be reached"* ]]
+
+    rm "$MACHINES/shut"
+    rehome "${up[@]}" --quiet
+    jq_true 'any(.[]; .machine == "sub1" and .samples == 15)' "$REHOME_HOME/clusters/machines/ssh/clocks.json"
+}
+
 @test "a slow link that is healed while one of its machines is off is gone after the boot" {
     machines_up
     rehome "${up[@]}" --quiet

@@ -31,6 +31,7 @@ struct shell {
     /* Output that was received and not yet returned to the caller. */
     char *text;
     size_t n, cap;
+    bool has_written; /* ever, to its stdout */
 };
 
 void shell_output_free(struct shell_output *output)
@@ -206,6 +207,7 @@ static enum err receive_more(struct shell *s, int64_t until_ms)
             return ERR_IO;
         }
         commit_bytes(s, n);
+        s->has_written = true;
         return ERR_OK;
     }
 }
@@ -281,6 +283,18 @@ bool shell_is_done(struct shell *shell, uint32_t timeout_ms)
 {
     char *at = NULL;
     return receive_end(shell, timeout_ms, &at) != ERR_TIMEOUT;
+}
+
+bool shell_ended_mute(const struct shell *shell, char *ret_stderr, size_t size)
+{
+    struct pollfd hang_up = {.fd = shell->fd};
+    if (shell->has_written || poll(&hang_up, 1, 0) != 1) {
+        return false;
+    }
+
+    const ssize_t n = pread(shell->stderr_fd, ret_stderr, size - 1, 0);
+    ret_stderr[max(n, 0)] = '\0';
+    return true;
 }
 
 enum err shell_wait(struct shell *shell, uint32_t timeout_ms, struct shell_output *ret_output)

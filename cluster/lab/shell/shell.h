@@ -44,6 +44,9 @@ MUST_CHECK enum err shell_wait(struct shell *shell, uint32_t timeout_ms,
                                struct shell_output *ret_output);
 /* Wait until shell_wait would return at once, and say whether it would. The shell stays usable. */
 bool shell_is_done(struct shell *shell, uint32_t timeout_ms);
+/* Whether the shell has ended without ever writing to its stdout, as an ssh does that did not log
+ * in. `ret_stderr` then has what it said. */
+bool shell_ended_mute(const struct shell *shell, char *ret_stderr, size_t size);
 
 /* For a program that is not a shell, and answers lines with lines. ERR_IO: it has ended. */
 MUST_CHECK enum err shell_write(struct shell *shell, const char *text);

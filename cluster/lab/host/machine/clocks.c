@@ -176,28 +176,45 @@ static bool take_sample(struct shell *s, uint32_t limit_ms, struct clocks_one *b
     return true;
 }
 
-/* Measure one machine's clocks. false: it did not answer all CLOCKS_SAMPLES queries. */
-static bool measure(const struct cluster *c, struct proc_id id, struct clocks_one *ret)
+/* Start the program that tells a machine's clocks. NULL: it does not answer. */
+static struct shell *log_in(const struct cluster *c, struct proc_id id, int64_t *ret_boot_id)
 {
     struct machines_layout l;
     char program[PROGRAM_LEN];
-    const struct topology_proc *p = topology_proc_of(&c->topology, id);
     (void)machines_layout(c, &l);
     snprintf(program, sizeof program, BOOT_SCRIPT "; exec '%s/%s' --clock", l.programs,
-             proc_program(p->kind));
-    struct shell *s = machines_program(c, id, program);
+             proc_program(topology_proc_of(&c->topology, id)->kind));
 
-    int64_t boot_id = 0;
-    struct clocks_one first = {.samples = 0};
-    *ret = (struct clocks_one){.samples = 0};
-    /* Discard the first sample: it includes the ssh login. */
     const uint32_t login_ms = slowdown_of(&c->topology) > 1 ? LOGIN_SLOW_MS : ANSWER_MS;
-    bool good = s != NULL && take_sample(s, login_ms, &first, &boot_id);
+    for (uint32_t tries = 1;; tries++) {
+        /* The first sample is discarded: it includes the login. */
+        struct clocks_one first = {.samples = 0};
+        struct shell *s = machines_program(c, id, program);
+        if (s == NULL || take_sample(s, login_ms, &first, ret_boot_id)) {
+            return s;
+        }
+
+        const bool dropped = machines_dropped(s);
+        shell_close(&s);
+        if (!dropped || !machines_await_logins(tries)) {
+            return NULL;
+        }
+    }
+}
+
+/* Measure one machine's clocks. false: it did not answer all CLOCKS_SAMPLES queries. */
+static bool measure(const struct cluster *c, struct proc_id id, struct clocks_one *ret)
+{
+    int64_t boot_id = 0;
+    struct shell *s = log_in(c, id, &boot_id);
+
+    *ret = (struct clocks_one){.samples = 0};
+    bool good = s != NULL;
     while (good && ret->samples < CLOCKS_SAMPLES) {
         good = take_sample(s, ANSWER_MS, ret, &boot_id);
     }
 
-    snprintf(ret->name, sizeof ret->name, "%s", p->name);
+    snprintf(ret->name, sizeof ret->name, "%s", topology_name(&c->topology, id));
     ret->boot_id = boot_id;
     shell_close(&s);
     return good;

@@ -22,16 +22,19 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define AGAIN_US   3000000 /* before an unreachable machine is tried again */
-#define WORD_LEN   (WORKDIR_PATH_MAX + 64)
-#define ALIVE_S    5    /* between ssh's keepalives; it disconnects after three unanswered ones */
-#define ALIVE_MOST 3    /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
-#define HURRIED_MS 1000 /* how long a machine may still take when a fault is due to end */
+#define AGAIN_US    3000000 /* before an unreachable machine is tried again */
+#define WORD_LEN    (WORKDIR_PATH_MAX + 64)
+#define ALIVE_S     5    /* between ssh's keepalives; it disconnects after three unanswered ones */
+#define ALIVE_MOST  3    /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
+#define HURRIED_MS  1000 /* how long a machine may still take when a fault is due to end */
+#define LOGIN_MS    250  /* the first pause after a dropped login; it doubles */
+#define LOGIN_TRIES 5
 
 struct connection {
     struct shell *shell;
     int64_t failed_us; /* when the last job failed to reach the machine; 0: it did not fail */
     bool refused;      /* its sshd did not let that job log in */
+    bool dropped;      /* or closed the connection before that */
     char why[MACHINES_WHY_LEN];
     int64_t owed_us; /* the deadline of a script that nobody waits for; 0: there is none */
 };
@@ -331,6 +334,25 @@ struct shell *machines_program(const struct cluster *c, struct proc_id to, const
     return s;
 }
 
+/* ssh names the exchange of banners if the connection is reset. If it is closed, newer versions say
+ * "Connection closed by HOST port 22", but nothing at the LogLevel of write_config. */
+bool machines_dropped(const struct shell *s)
+{
+    char said[WORD_LEN];
+    return shell_ended_mute(s, said, sizeof said) &&
+           (said[0] == '\0' || strstr(said, "kex_exchange_identification") != NULL ||
+            strstr(said, "Connection closed by") != NULL);
+}
+
+bool machines_await_logins(uint32_t in_vain)
+{
+    if (in_vain >= LOGIN_TRIES || due_us != 0) {
+        return false;
+    }
+    tick_sleep_ms(LOGIN_MS << (in_vain - 1));
+    return true;
+}
+
 static struct shell *shell_of(const struct cluster *c, struct proc_id id)
 {
     if (strcmp(shells.folder, c->folder) != 0) {
@@ -456,8 +478,10 @@ static void job_wait(struct machines_job *job, int64_t leave_us, int64_t until_u
         return;
     }
 
+    const bool dropped = machines_dropped(to->shell);
     shell_close(&to->shell);
-    *to = (struct connection){.failed_us = tick_now_us(), .refused = is_refusal(job->output.text)};
+    *to = (struct connection){
+        .failed_us = tick_now_us(), .refused = is_refusal(job->output.text), .dropped = dropped};
     note_why(to, job);
 }
 
@@ -512,13 +536,11 @@ static void job_send(const struct cluster *c, struct machines_job *job)
     if (s != NULL) {
         err_ignore(shell_send(s, job->script), "job_wait reports that the shell has ended");
     }
-
-    free(job->script);
-    job->script = NULL;
 }
 
-void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
-                  uint32_t timeout_ms)
+/* Run these jobs at once. Those whose login was dropped stay in the list; returns their number. */
+static uint32_t run_round(const struct cluster *c, struct machines_job **jobs, uint32_t n,
+                          uint32_t timeout_ms)
 {
     const int64_t now_us = tick_now_us();
     const int64_t until_us = now_us + (int64_t)timeout_ms * 1000;
@@ -528,10 +550,45 @@ void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n
     }
 
     for (uint32_t i = 0; i < n; i++) {
-        job_send(c, &jobs[i]);
+        job_send(c, jobs[i]);
     }
+
+    uint32_t dropped = 0;
     for (uint32_t i = 0; i < n; i++) {
-        job_wait(&jobs[i], leave_us, until_us);
+        job_wait(jobs[i], leave_us, until_us);
+        if (jobs[i]->err == ERR_IO && shells.at[jobs[i]->to.v].dropped) {
+            jobs[dropped++] = jobs[i];
+        }
+    }
+    return dropped;
+}
+
+void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n,
+                  uint32_t timeout_ms)
+{
+    struct machines_job *left[PROCS_MAX];
+    ASSERT(n <= PROCS_MAX);
+    for (uint32_t i = 0; i < n; i++) {
+        left[i] = &jobs[i];
+    }
+
+    for (uint32_t left_n = n, in_vain = 0;;) {
+        const uint32_t dropped = run_round(c, left, left_n, timeout_ms);
+        in_vain = dropped < left_n ? 0 : in_vain + 1;
+        if (dropped == 0 || (in_vain > 0 && !machines_await_logins(in_vain))) {
+            break;
+        }
+
+        left_n = dropped;
+        for (uint32_t i = 0; i < left_n; i++) {
+            shell_output_free(&left[i]->output);
+            machines_forget(c, left[i]->to);
+        }
+    }
+
+    for (uint32_t i = 0; i < n; i++) {
+        free(jobs[i].script);
+        jobs[i].script = NULL;
     }
 }
 

@@ -69,6 +69,13 @@ MUST_CHECK int machines_check(const struct cluster *c, const struct machines_job
                               const char *what);
 /* Start a command of sh on a machine; it answers line by line. NULL: no process can be started. */
 struct shell *machines_program(const struct cluster *c, struct proc_id to, const char *program);
+/* Whether that command has failed because the machine closed the connection before the login. It
+ * has not run then, and can be repeated. */
+bool machines_dropped(const struct shell *s);
+/* sshd drops some logins while more than ten are under way (MaxStartups), as when many processes
+ * share a machine. After so many tries in vain, wait for those of other commands to finish.
+ * false: give up, at once if the command is in a hurry, and otherwise after four seconds. */
+bool machines_await_logins(uint32_t in_vain);
 
 /* From now on, wait for no job beyond `at_us`, or a second if that is later; 0 ends that. A machine
  * that has not answered by then is late: it counts as silent until it does. */
