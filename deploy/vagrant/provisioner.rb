@@ -18,6 +18,7 @@ require_relative "docker"
 require_relative "error"
 require_relative "first_boot"
 require_relative "kit"
+require_relative "libvirt_machine"
 require_relative "network"
 require_relative "packages"
 require_relative "ports"
@@ -322,14 +323,15 @@ module Rehome
 
   # Hooks apply to all machines of a command, and `vagrant destroy ID` may name one of another project. This skips a step for those.
   class OwnMachines
+    def self.include?(machine) = machine.config.vm.provisioners.any? { |provisioner| provisioner.type == :rehome }
+
     def initialize(app, env, step)
       @app = app
       @step = step.new(app, env)
     end
 
     def call(env)
-      own = env[:machine].config.vm.provisioners.any? { |provisioner| provisioner.type == :rehome }
-      own ? @step.call(env) : @app.call(env)
+      OwnMachines.include?(env[:machine]) ? @step.call(env) : @app.call(env)
     end
   end
 
@@ -340,7 +342,9 @@ module Rehome
 
     def self.step(action, step) = action_hook(:rehome, action) { |hook| hook.prepend(OwnMachines, step) }
 
-    %i[machine_action_up machine_action_halt machine_action_reload].each { |action| step(action, Remedies) }
+    %i[machine_action_up machine_action_halt machine_action_reload machine_action_resume].each { |action| step(action, Remedies) }
+    %i[machine_action_up machine_action_halt machine_action_reload].each { |action| step(action, LibvirtMachine::RefuseInaccessible) }
+    %i[machine_action_halt machine_action_reload].each { |action| step(action, LibvirtMachine::BeforeHalt) }
     %i[machine_action_up machine_action_reload].each { |action| step(action, Docker::BeforeStart) }
     step(:machine_action_up, Docker::BeforeUp)
     step(:machine_action_up, ArmMemory)

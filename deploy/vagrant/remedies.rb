@@ -46,9 +46,15 @@ module Rehome
       /Network \S+ is not available/ =>
         "A session of libvirt cannot make networks. Use the system's libvirt: set LIBVIRT_DEFAULT_URI=qemu:///system, and be in the " \
         "group libvirt.",
-      /specified wait_for timeout/ =>
+      # vagrant-libvirt asks for an address for two seconds at a time. Its only other such wait is for a shutdown.
+      /specified wait_for timeout \(2 seconds\)/ =>
         "NAME got no address from libvirt. Unless it is only slow, a firewall drops its requests: with ufw, set " \
         "firewall_backend = \"iptables\" in /etc/libvirt/network.conf, and restart libvirt. Then `vagrant up`.",
+      /specified wait_for timeout/ =>
+        "NAME has not shut down in time. Debian ignores the power button while apt installs. Repeat the command later, or cut the " \
+        "power with `vagrant halt --force NAME`.",
+      /in the\s+'inaccessible' state/ =>
+        "NAME is on, but libvirt knows no address of it. Its disk is kept: `vagrant halt --force NAME`, then `vagrant up`.",
       /VERR_INTNET_FLT_IF_NOT_FOUND/ =>
         "VirtualBox cannot attach to the host-only adapter that the error names. Disable and enable that adapter (on Windows: " \
         "in `ncpa.cpl`), or restart the computer; then `vagrant up`.",
