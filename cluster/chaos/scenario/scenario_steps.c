@@ -107,6 +107,16 @@ static const struct {
 } rows[] = {SCENARIO_STEP_MAP(STEP_ROW)};
 #undef STEP_ROW
 
+const char *scenario_steps_field_key(enum scenario_field field)
+{
+    for (uint32_t k = 0; k < COUNT(fields); k++) {
+        if (fields[k].bit == field) {
+            return fields[k].key;
+        }
+    }
+    return NULL;
+}
+
 bool scenario_steps_is_local_read(const struct scenario *s, const struct scenario_step *step)
 {
     const enum scenario_read kind = step->read != SCENARIO_READ_NONE ? step->read : s->read;

@@ -24,6 +24,8 @@ struct scenario_steps_needs {
 void scenario_steps_judge_words(struct yaml_file *f);
 /* Complain about errors that the schema cannot express. */
 struct scenario_steps_needs scenario_steps_judge(struct yaml_file *f, const struct scenario *s);
+/* The key of that field in a file. */
+const char *scenario_steps_field_key(enum scenario_field field);
 const char *scenario_steps_word(const struct scenario_step *step);
 /* The step's text, or else its word. */
 const char *scenario_steps_text(const struct scenario_step *step);

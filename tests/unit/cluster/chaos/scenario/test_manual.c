@@ -1,6 +1,7 @@
 /* Checks the tables in the docs that are generated from the code (manual.h). */
 #include "cluster/chaos/scenario/scenario_file.h"
 #include "cluster/chaos/scenario/scenario_needs.h"
+#include "cluster/chaos/scenario/scenario_steps.h"
 #include "cluster/judge/check/promise/promise.h"
 #include "cluster/lab/breaking/target.h"
 #include "cluster/lab/query/explain_ged188.h"
@@ -172,12 +173,11 @@ static void check_part(const char *page, const char *name, const char *head, voi
 
 static void put_fields(FILE *f, int fields, const char *after)
 {
-    static const char *const names[] = {"count", "target",  "how",    "service", "sides",
-                                        "net",   "write",   "reject", "one_way", "message",
-                                        "by",    "choices", "answer"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        if ((fields & 1 << i) != 0) {
-            fprintf(f, "`%s`%s ", names[i], after);
+    for (int field = 1; field <= fields; field *= 2) {
+        if ((fields & field) != 0) {
+            const char *key = scenario_steps_field_key((enum scenario_field)field);
+            assert_non_null(key);
+            fprintf(f, "`%s`%s ", key, after);
         }
     }
 }
