@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Time the commands and the routes of the live page at two sizes, beside another build.
 
-The part `run` looks at a recorded chaos run, and the part `site` at a cluster of real processes on the loopback. The large size is ten
-times the small one. The builds take turns, and each figure is the least of its rounds: processor time (user and system), and
+The part `run` looks at a recorded chaos run, and the part `site` at a cluster of real processes on the loopback. The part `study` times
+what the last release lacks, so only this build. The large size is ten times the small one.
+
+The builds take turns, and each figure is the least of its rounds: processor time (user and system), and
 peak memory. A command's memory is at least that of this script, which starts it. A route's figures are those of the server,
 with the time of the commands that it ran. A mark after a row is shown, but is not an error.
 
@@ -29,6 +31,7 @@ from pathlib import Path
 from typing import Any
 
 GROWTH = 10
+STUDY_SIZE = 10  # the writes of the small exercise; the other inputs of that part are multiples of it
 NOISE = 1.25  # a ratio of two times below this says nothing
 NOISE_S = 0.03
 ANSWERS = (0, 1, 3)  # the exit codes of a command that did its work
@@ -63,6 +66,20 @@ IN_ORDER = [
     "agent 5001 logout", "config set fallback=graceful", "raft snapshot", "raft transfer follower",
     "raft backup BACKUP", "kill pub", "start pub", "clock pub --skew +1s", "heal", "down",
 ]  # fmt: skip
+# Later lines read what earlier ones have left.
+OF_STUDY = {
+    "an exercise": "scenario run EXERCISE --backend sim",
+    "a simulated load": "scenario run LOAD --backend sim --report LOADED",
+    "a load on real processes, without the daemons": "scenario run LOAD",
+    "report of a load": "report LOADED",
+    "a red chaos run": "chaos --backend sim --topology small --seed 5 --duration DURATION --at-most callers_cost_ms=300 --report RED",
+    "shrink": "shrink RED --jobs 1",
+    "sim --raft --report": "sim --raft --seeds TRIALS --jobs 1 --report PART",
+    "sim --raft --from": "sim --raft --seeds TRIALS --jobs 1 --from PART",
+    "sweep throughput": "sweep throughput --vary writes=100,600 --seeds SEEDS --jobs 1 --report SWEEP",
+    "sweep --from": "sweep throughput --vary writes=100,600 --seeds SEEDS --jobs 1 --from SWEEP --report JOINED",
+    "report SWEEP --against SWEEP": "report SWEEP --against JOINED",
+}
 
 PAGE = ["/", "/live.js", "/style.css", "/icon.svg", "/healthz", "/api/v1/session"]
 OF_PLAYBACK = ["site?", "frame?", "frame?at_us={middle}", "stop?kind=election&after_us={middle}"] + [
@@ -211,11 +228,14 @@ class Table:
 
     def show(self, title: str, growth: float) -> None:
         print(f"\n{title:48}{'small: other':>16}{'this':>16}{'large: other':>16}{'this':>16}  faster")
-        for name, (other_small, small, other, large) in self.rows.items():
-            cells = "".join(f"{cost.seconds:7.3f} s{cost.mib:4} MB" for cost in (other_small, small, other, large))
-            marks = " SLOWER" * (large.seconds > other.seconds * NOISE + NOISE_S)
-            marks += " GROWS" * (large.seconds > small.seconds * growth * NOISE + NOISE_S)
-            print(f"{name[:48]:48}{cells}{other.seconds / max(large.seconds, 1e-6):7.1f}x{marks}", flush=True)
+        for name, costs in self.rows.items():
+            other_small, small, other, large = costs if len(costs) == 4 else (None, costs[0], None, costs[1])
+            cells = "".join(f"{cost.seconds:7.3f} s{cost.mib:4} MB" if cost else f"{'-':>16}" for cost in (other_small, small, other, large))
+            if other:
+                cells += f"{other.seconds / max(large.seconds, 1e-6):7.1f}x"
+                cells += " SLOWER" * (large.seconds > other.seconds * NOISE + NOISE_S)
+            cells += " GROWS" * (large.seconds > small.seconds * growth * NOISE + NOISE_S)
+            print(f"{name[:48]:48}{cells}", flush=True)
         self.rows = {}
 
 
@@ -318,10 +338,44 @@ def time_site(table: Table, builds: list[Build], phones: int) -> int:
     return phones
 
 
+def time_free_play(table: Table, build: Build, actions: int) -> None:
+    """One write in each simulated second."""
+    with serving(build, "--sim") as server:
+        def play(_: Server) -> None:
+            for second in range(1, actions + 1):
+                server.simulate(second * 1_000_000)
+                server.ask("/api/v1/sim/act", {"after_us": second * 1_000_000, "action": {"step": "write", "target": "S1"}})
+
+        table.once("open --sim", [server.spent])
+        table.once("POST sim/run and sim/act", requests([server], play))
+        table.once("GET /api/v1/sim/review", requests([server], Server.ask, "/api/v1/sim/review"))
+        table.once("POST sim/save", requests([server], Server.ask, "/api/v1/sim/save", {}))
+
+
+def time_study(table: Table, builds: list[Build], size: int) -> int:
+    build = builds[-1]
+    writes = "".join(f"  - {{step: write, target: S1, value: {value + 1}}}\n" for value in range(size))
+    (build.home / "exercise.yaml").write_text(f"servers: 5\nwhen:\n{writes}")
+    crash = "{at: 1s, for: 2s, fault: crash, target: leader}"
+    (build.home / "load.yaml").write_text(f"topology: small\nwrites: {size * 300}\nfaults: [{crash}]\n")
+
+    places = {name.upper(): f"~/{name}" for name in ("loaded", "red", "part", "sweep", "joined")}
+    places |= {"EXERCISE": "~/exercise.yaml", "LOAD": "~/load.yaml"}
+    places |= {"DURATION": f"{size * 3}s", "TRIALS": f"1..{size * 10}", "SEEDS": f"1..{size // 5}"}
+    for name, line in OF_STUDY.items():
+        table.once(name, commands([build], line, **places))
+
+    run = min(build.home.glob("runs/*-load-*")).name
+    with timed_page(table, [build], f"run={run}", [f"/api/v1/verdict?run={run}"]):
+        pass
+    time_free_play(table, build, size)
+    return size
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("other", type=Path, help="a built clone of the last release")
-    parser.add_argument("--part", choices=["run", "site"], help="default: both")
+    parser.add_argument("--part", choices=["run", "site", "study"], help="default: all")
     parser.add_argument("--only", default="", metavar="PATTERN", help="repeat only the rows that match")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=int, default=95, help="the length of the small run")
@@ -330,7 +384,8 @@ def main() -> None:
 
     programs = [options.other.resolve() / "rehome", Path(__file__).resolve().parents[2] / "rehome"]
     table = Table(options.only, options.rounds)
-    for part, measure, small in [("run", time_run, options.seconds), ("site", time_site, options.phones)]:
+    parts = [("run", time_run, options.seconds), ("site", time_site, options.phones), ("study", time_study, STUDY_SIZE)]
+    for part, measure, small in parts:
         if options.part not in (None, part):
             continue
 
