@@ -103,6 +103,12 @@ page() {
 }
 
 # bats test_tags=pages
+@test "the guide to exercises works as shown" {
+    page docs/exercises.md
+    grep -qF 'expire_leader(r, message);' node/replica/replica_seam.c # the line after which to add one
+}
+
+# bats test_tags=pages
 @test "the guide to load and experiments works as shown" {
     page docs/experiments.md
     sed -n 's/^-\(  .*\)/\1/p' docs/experiments.md | grep -qxFf - node/replica/replica.c # the line to change
@@ -146,7 +152,7 @@ page() {
 # bats test_tags=pages
 @test "the commands on all other pages work as shown" {
     others=$(find docs SECURITY.md CHANGELOG.md -name '*.md' |
-        grep -vE '^docs/(vagrant|chaos|replication|experiments|site|sip|reference/(faults|impact))\.md$' | sort)
+        grep -vE '^docs/(vagrant|chaos|replication|exercises|experiments|site|sip|reference/(faults|impact))\.md$' | sort)
     [ "$(wc -l <<<"$others")" -ge 20 ]
     # shellcheck disable=SC2086
     page $others

@@ -1,4 +1,4 @@
-"""Raft as "Predict the answer" in docs/replication.md tells it: each step happens whole, and no timer expires by itself.
+"""Raft as "Predict the answer" in docs/exercises.md tells it: each step happens whole, and no timer expires by itself.
 
 A step raises Unpredictable if the guide does not decide it: a timer would choose the leader, or two messages would race."""
 from dataclasses import dataclass, field
