@@ -70,7 +70,7 @@ IN_ORDER = [
 OF_STUDY = {
     "an exercise": "scenario run EXERCISE --backend sim",
     "a simulated load": "scenario run LOAD --backend sim --report LOADED",
-    "a load on real processes, without the daemons": "scenario run LOAD",
+    "a load on real processes, with the daemons": "scenario run LOAD",
     "report of a load": "report LOADED",
     "a red chaos run": "chaos --backend sim --topology small --seed 5 --duration DURATION --at-most callers_cost_ms=300 --report RED",
     "shrink": "shrink RED --jobs 1",
