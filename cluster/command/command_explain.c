@@ -114,7 +114,7 @@ static bool is_another_log(const struct log_reader *r, FILE *in)
     return now.st_size < r->at || (before.st_ino != now.st_ino && !backend_of(r->cluster)->away);
 }
 
-static int print_new_text(struct log_reader *r)
+static int print_new_text(struct log_reader *r, const struct following *following)
 {
     char path[WORKDIR_PATH_MAX];
     char text[COPY_ROOM];
@@ -123,6 +123,7 @@ static int print_new_text(struct log_reader *r)
 
     FILE *in = fopen(path, "re");
     if (in == NULL && r->in != NULL) {
+        TRY(following_check(following)); /* the log may have gone with its cluster just now */
         return outcome_error(OUTCOME_UNREACHABLE, "rehome status", "the log of %s is gone",
                              r->name);
     }
@@ -152,12 +153,12 @@ static int print_new_text(struct log_reader *r)
 
 static int print_log(struct log_reader *r, struct following *following)
 {
-    TRY(print_new_text(r));
+    TRY(print_new_text(r, following));
     while (follow && !tick_interrupted() && output_arrives()) {
         following_tell(following);
         tick_sleep_ms(FOLLOW_MS);
         TRY(following_check(following));
-        TRY(print_new_text(r));
+        TRY(print_new_text(r, following));
     }
     return OUTCOME_DONE;
 }

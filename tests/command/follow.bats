@@ -93,6 +93,18 @@ unseen() {
     ends logs "was destroyed"
 }
 
+@test "logs names the end of its cluster, also if that comes just before it opens the log" {
+    strace -o /dev/null true || skip "strace cannot trace here"
+    up
+    down
+    begin logs strace -o trace -P "$cluster/proc/sub1/log" -e trace=openat -e inject=openat:delay_enter=3s:when=2 "$REHOME" logs sub1 --follow
+    is_opening() { [ "$(grep -c openat trace)" = 2 ]; }
+    eventually 20 is_opening
+
+    down --destroy
+    ends logs "was destroyed"
+}
+
 @test "watch and open end when the cluster is taken down" {
     up
     mkfifo keys
