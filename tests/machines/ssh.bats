@@ -45,7 +45,7 @@ nothing_is_left() {
     [[ "$output" == *"event="* ]]
     run rehome up
     [ "$status" = 73 ]
-    run rehome down --destroy
+    run rehome down --destroy --cluster machines
     echo "$output"
     [ "$status" = 0 ]
     [[ "$output" == *" checks passed"* ]]
