@@ -481,6 +481,15 @@ END
     jq_true 'any(.[]; .machine == "sub1" and .samples == 15)' "$REHOME_HOME/clusters/machines/ssh/clocks.json"
 }
 
+@test "a login that takes long to fail is not repeated again and again" {
+    machines_up
+    printf '%s\n' 'Host sub1' "    ProxyCommand sh -c 'echo >>$MACHINES/knocks; sleep 4'" >>"$MACHINES/ssh"
+
+    run -69 rehome "${up[@]}" --quiet
+    [[ "$output" == *"the machine sub1 cannot be reached"* ]]
+    [ "$(wc -l <"$MACHINES/knocks")" -le 3 ]
+}
+
 @test "a slow link that is healed while one of its machines is off is gone after the boot" {
     machines_up
     rehome "${up[@]}" --quiet

@@ -186,7 +186,7 @@ static struct shell *log_in(const struct cluster *c, struct proc_id id, int64_t 
              proc_program(topology_proc_of(&c->topology, id)->kind));
 
     const uint32_t login_ms = slowdown_of(&c->topology) > 1 ? LOGIN_SLOW_MS : ANSWER_MS;
-    for (uint32_t tries = 1;; tries++) {
+    for (const int64_t since_us = tick_now_us();;) {
         /* The first sample is discarded: it includes the login. */
         struct clocks_one first = {.samples = 0};
         struct shell *s = machines_program(c, id, program);
@@ -196,7 +196,7 @@ static struct shell *log_in(const struct cluster *c, struct proc_id id, int64_t 
 
         const bool dropped = machines_dropped(s);
         shell_close(&s);
-        if (!dropped || !machines_await_logins(tries)) {
+        if (!dropped || !machines_await_logins(since_us)) {
             return NULL;
         }
     }

@@ -22,13 +22,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define AGAIN_US    3000000 /* before an unreachable machine is tried again */
-#define WORD_LEN    (WORKDIR_PATH_MAX + 64)
-#define ALIVE_S     5    /* between ssh's keepalives; it disconnects after three unanswered ones */
-#define ALIVE_MOST  3    /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
-#define HURRIED_MS  1000 /* how long a machine may still take when a fault is due to end */
-#define LOGIN_MS    250  /* the first pause after a dropped login; it doubles */
-#define LOGIN_TRIES 5
+#define AGAIN_US   3000000 /* before an unreachable machine is tried again */
+#define WORD_LEN   (WORKDIR_PATH_MAX + 64)
+#define ALIVE_S    5    /* between ssh's keepalives; it disconnects after three unanswered ones */
+#define ALIVE_MOST 3    /* caps the slowdown of ALIVE_S: a dead machine costs at most a minute */
+#define HURRIED_MS 1000 /* how long a machine may still take when a fault is due to end */
+#define LOGIN_MS   250  /* the first pause after a dropped login */
+#define DROPPED_MS 3000
 
 struct connection {
     struct shell *shell;
@@ -344,12 +344,15 @@ bool machines_dropped(const struct shell *s)
             strstr(said, "Connection closed by") != NULL);
 }
 
-bool machines_await_logins(uint32_t in_vain)
+/* The limit is a time, and no count: a login that times out after the banner is as silent as one
+ * that is dropped, but costs ten seconds. */
+bool machines_await_logins(int64_t since_us)
 {
-    if (in_vain >= LOGIN_TRIES || due_us != 0) {
+    const int64_t in_vain_ms = (tick_now_us() - since_us) / 1000;
+    if (in_vain_ms >= DROPPED_MS || due_us != 0) {
         return false;
     }
-    tick_sleep_ms(LOGIN_MS << (in_vain - 1));
+    tick_sleep_ms(LOGIN_MS + (uint32_t)in_vain_ms);
     return true;
 }
 
@@ -572,11 +575,14 @@ void machines_run(const struct cluster *c, struct machines_job *jobs, uint32_t n
         left[i] = &jobs[i];
     }
 
-    for (uint32_t left_n = n, in_vain = 0;;) {
+    int64_t since_us = tick_now_us();
+    for (uint32_t left_n = n;;) {
         const uint32_t dropped = run_round(c, left, left_n, timeout_ms);
-        in_vain = dropped < left_n ? 0 : in_vain + 1;
-        if (dropped == 0 || (in_vain > 0 && !machines_await_logins(in_vain))) {
+        if (dropped == 0 || (dropped == left_n && !machines_await_logins(since_us))) {
             break;
+        }
+        if (dropped < left_n) {
+            since_us = tick_now_us();
         }
 
         left_n = dropped;

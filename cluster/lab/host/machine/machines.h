@@ -73,9 +73,9 @@ struct shell *machines_program(const struct cluster *c, struct proc_id to, const
  * has not run then, and can be repeated. */
 bool machines_dropped(const struct shell *s);
 /* sshd drops some logins while more than ten are under way (MaxStartups), as when many processes
- * share a machine. After so many tries in vain, wait for those of other commands to finish.
- * false: give up, at once if the command is in a hurry, and otherwise after four seconds. */
-bool machines_await_logins(uint32_t in_vain);
+ * share a machine. If none of ours has got through since `since_us`, wait for those of other
+ * commands to finish. false: give up, because three seconds have passed, or a fault is due. */
+bool machines_await_logins(int64_t since_us);
 
 /* From now on, wait for no job beyond `at_us`, or a second if that is later; 0 ends that. A machine
  * that has not answered by then is late: it counts as silent until it does. */
