@@ -22,7 +22,7 @@ module Rehome
     # Vagrant asks for the state when it loads a machine, before any hook runs.
     module AtFirstState
       def state
-        provider.driver.extend(LastAddress) if provider_name == :libvirt && OwnMachines.include?(self)
+        provider.driver.extend(LastAddress) if provider_name == :libvirt && OwnMachines.has?(self)
         super
       end
     end

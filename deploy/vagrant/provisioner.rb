@@ -323,7 +323,7 @@ module Rehome
 
   # Hooks apply to all machines of a command, and `vagrant destroy ID` may name one of another project. This skips a step for those.
   class OwnMachines
-    def self.include?(machine) = machine.config.vm.provisioners.any? { |provisioner| provisioner.type == :rehome }
+    def self.has?(machine) = machine.config.vm.provisioners.any? { |provisioner| provisioner.type == :rehome }
 
     def initialize(app, env, step)
       @app = app
@@ -331,7 +331,7 @@ module Rehome
     end
 
     def call(env)
-      OwnMachines.include?(env[:machine]) ? @step.call(env) : @app.call(env)
+      OwnMachines.has?(env[:machine]) ? @step.call(env) : @app.call(env)
     end
   end
 
